@@ -79,6 +79,7 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   'GET /help/[guide]/[picture]': accountsPage,
   '/join': accountsPage,
   '/join/[code]': accountsPage,
+  '/viewer': accountsPage,
   '/katas': accountsPage,
   '/katas/[slug]': partOfExam(accountsPage),
   // It is as private as the texts that name it, during an exam too: answerPicture (attempt/kata-texts.ts). In this row,

@@ -1,5 +1,6 @@
 /** The executions in a verdict, and their names in the viewer's address. */
 import type { BudgetReport } from './budget.ts';
+import { leadOf } from './lead.ts';
 import type { RunSummary } from './run-report.ts';
 import { passedStepSample, shortfallOf, stepsPassed } from './steps.ts';
 import type { Trace } from './trace.ts';
@@ -32,6 +33,13 @@ export function executionOf(verdict: Verdict, name: string): Execution | null {
   if (verdict.kind === 'crashed' && verdict.counterexample && name === crashName)
     return { kind: 'crash', error: verdict.error, line: verdict.line, counterexample: verdict.counterexample };
   return verdict.kind === 'passed' && name === sampleName ? { kind: 'sample', trace: verdict.sample } : null;
+}
+
+/** The name of the execution to open first: the one that its verdict opens with. Null if nothing failed. */
+export function firstExecution(verdict: Verdict): string | null {
+  if (executionOf(verdict, stepName)) return stepName;
+  if (verdict.kind === 'failed') return leadOf(verdict)?.invariant ?? null;
+  return verdict.kind === 'crashed' && verdict.counterexample ? crashName : null;
 }
 
 function stepExecutionOf(verdict: Verdict): Execution | null {

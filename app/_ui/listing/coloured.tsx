@@ -5,12 +5,12 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Token } from './colour-lines.ts';
 
-/** Each line's tokens, or null until they arrive. Without `lines`, they never do. */
-export function useColours(lines: readonly string[] | null, language: Language): Token[][] | null {
+/** Each line's tokens, or null until they arrive. Without `lines` or a `language`, they never do. */
+export function useColours(lines: readonly string[] | null, language: Language | null): Token[][] | null {
   const [coloured, setColoured] = useState<{ text: string; tokens: Token[][] } | null>(null);
   const text = lines?.join('\n');
   useEffect(() => {
-    if (text === undefined) return;
+    if (text === undefined || language === null) return;
     let gone = false;
     import('./colour-lines.ts')
       .then(({ colourLines }) => colourLines(text.split('\n'), language))

@@ -3,11 +3,11 @@
 import { StepForward } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { createContext, use, type MouseEvent } from 'react';
-import { budgetIn, executionOf } from '#contract/verdict/execution.ts';
+import { budgetIn, executionOf, firstExecution } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { Button, buttonClass } from '../controls/button.tsx';
 import { Link, useLinkStatus } from '../controls/link.tsx';
-import { executionPath, firstExecution } from '../execution/story/execution.ts';
+import { executionPath } from '../execution/story/execution.ts';
 import { useKeys } from '../keyboard/use-keys.ts';
 import { smallIcon } from '../signs/icon.ts';
 

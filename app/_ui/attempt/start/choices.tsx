@@ -1,6 +1,7 @@
 'use client';
 /** A start form's fields: the language and the mode. */
 import { ChevronRight } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -23,6 +24,8 @@ export interface ChoicesProps {
   warnings?: Partial<Record<Language, string>>;
   /** Reports the chosen language, so that the page's texts can follow it. */
   onLanguage?(language: Language): void;
+  /** Follows the languages. */
+  otherLanguages?: ReactNode;
   /** Folds the language and the mode away, which leaves the button. */
   brief?: boolean;
   /** Recommends practice. */
@@ -36,6 +39,7 @@ export function Choices(props: ChoicesProps) {
       {language && (
         <LanguageField languages={kata.languages} first={language} warnings={warnings} onChoose={props.onLanguage} />
       )}
+      {props.otherLanguages}
       <ModeField {...props} />
     </div>
   );

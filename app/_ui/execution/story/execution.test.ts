@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { executionOf } from '#contract/verdict/execution.ts';
+import { executionOf, firstExecution } from '#contract/verdict/execution.ts';
 import type { Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
 import { violationWithoutExecution } from '#contract/verdict/violations.ts';
-import { executionPath, firstExecution, shownOf, steerableIn } from './execution.ts';
+import { executionPath, shownOf, steerableIn } from './execution.ts';
 
 const provenance = {
   kata: 'raft-election',

@@ -3,18 +3,10 @@ import { wordsOf } from '#content/find-words.ts';
 import type { Unfolded } from '#content/words/columns.ts';
 import { withMentions } from '#content/words/key-lanes.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
-import { crashName, type Execution, executionOf, stepName } from '#contract/verdict/execution.ts';
-import { leadOf } from '#contract/verdict/lead.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { withCause } from './with-cause.ts';
-
-/** The name of the execution to open first: the one that its verdict opens with. Null if nothing failed. */
-export function firstExecution(verdict: Verdict): string | null {
-  if (executionOf(verdict, stepName)) return stepName;
-  if (verdict.kind === 'failed') return leadOf(verdict)?.invariant ?? null;
-  return verdict.kind === 'crashed' && verdict.counterexample ? crashName : null;
-}
 
 /**
  * What the viewer shows of an execution. `causes` lists the cited events in the sentence's order.

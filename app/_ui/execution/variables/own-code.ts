@@ -5,3 +5,6 @@ export interface OwnCode {
   language: Language;
   source: string;
 }
+
+/** A verdict's file may come from a language that the site neither colours nor runs, or lack its source. */
+export type ShownCode = OwnCode | { language: null; source: string };

@@ -10,7 +10,7 @@ import { exportOf } from '../export/execution-file.ts';
 import { TraceLogs } from '../logs/trace-logs.tsx';
 import { decidingEvent } from '../story/deciding-event.ts';
 import { type Shown, shownOf, withoutLaterEvents } from '../story/execution.ts';
-import type { OwnCode } from '../variables/own-code.ts';
+import type { ShownCode } from '../variables/own-code.ts';
 import type { AttemptFrame } from './attempt-frame.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
 import { EmptyExecution } from './empty-execution.tsx';
@@ -53,7 +53,7 @@ export interface ViewerProps {
   /** The path of the execution's own page, if the viewer covers another one. Null if it has no page. */
   path?: string | null;
   /** The code that was played. */
-  code: OwnCode;
+  code: ShownCode;
   /** Only its author's browser may run it. */
   isAuthor: boolean;
   /** Set if the reader may read or write comments on its events. */
@@ -62,7 +62,12 @@ export interface ViewerProps {
 
 export function Viewer(props: ViewerProps) {
   const { execution, kata, steerable, code, isAuthor, attempt } = props;
-  const takeOver = useTakeOver(execution, kata, steerable && isAuthor ? code : undefined, attempt?.timer);
+  const takeOver = useTakeOver(
+    execution,
+    kata,
+    steerable && isAuthor && code.language ? code : undefined,
+    attempt?.timer,
+  );
   if (shownOf(execution).trace.events.length === 0) return <EmptyExecution {...props} />;
   return (
     <>

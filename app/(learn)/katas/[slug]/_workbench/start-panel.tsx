@@ -3,11 +3,13 @@
 import { useMemo, useState } from 'react';
 import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
 import { WindowWarning } from '#app/(learn)/_course/window-warning.tsx';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { clockTerms, codingOffers, extraText, modeNames } from '#ui/attempt/mode-words.ts';
 import { Chosen, StartChoice } from '#ui/attempt/start/start-choice.tsx';
 import type { useSavedStart } from './use-saved-start.ts';
+import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { personalBestMs } from './props/result.ts';
 import { firstMode, isUrgent } from './props/start-defaults.ts';
@@ -69,6 +71,7 @@ export function StartPanel({ page, start, plain, brief, ...props }: StartPanelPr
       continues={start.continues}
       onStart={(mode, chosen) => void begin(mode, chosen)}
       onLanguage={onLanguage}
+      otherLanguages={<OwnEditor kata={kata} />}
       beside={beside}
       offers={codingOffers(kata, points)}
       points={points}
@@ -82,6 +85,19 @@ export function StartPanel({ page, start, plain, brief, ...props }: StartPanelPr
     >
       <Terms page={page} start={start} brief={brief} />
     </StartChoice>
+  );
+}
+
+/** Only the site has an own kata's suite, and it judges neither Java nor Rust. */
+function OwnEditor({ kata }: { kata: Kata }) {
+  return (
+    <p className="mt-2 text-13 text-ink-2">
+      Or practise in <Link href="/help/terminal">your own editor</Link>
+      {kata.inFolder && !kata.own && ', in Java or Rust too'}:{' '}
+      <code className="inline-block wrap-anywhere" translate="no">
+        kata start {kata.slug}
+      </code>
+    </p>
   );
 }
 

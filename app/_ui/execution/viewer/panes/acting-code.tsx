@@ -5,12 +5,12 @@ import { actedOf, actingExcerpts } from '#ui/execution/variables/excerpts.ts';
 import { useColours } from '#ui/listing/coloured.tsx';
 import { ListedLines } from '#ui/listing/listing.tsx';
 import type { Narration } from '../stepping/narration.ts';
-import type { OwnCode } from '../../variables/own-code.ts';
+import type { ShownCode } from '../../variables/own-code.ts';
 
 interface ActingCodeProps {
   narration: Narration;
   event: number;
-  code: OwnCode;
+  code: ShownCode;
 }
 
 export function ActingCode({ narration, event, code: { language, source } }: ActingCodeProps) {

@@ -8,7 +8,7 @@ import { stateReaderOf } from '#ui/execution/story/state.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { Narration } from '../stepping/narration.ts';
 import type { Moves } from '../stepping/use-stepping.ts';
-import type { OwnCode } from '../../variables/own-code.ts';
+import type { ShownCode } from '../../variables/own-code.ts';
 import { ActingCode } from './acting-code.tsx';
 import { OwnFields } from './own-fields.tsx';
 import { StateTable } from './state-table.tsx';
@@ -19,7 +19,7 @@ interface StatePaneProps {
   event: number;
   moves: Moves;
   /** The source that was judged. */
-  code: OwnCode;
+  code: ShownCode;
   /** A class sees neither a learner's fields nor their code. */
   isProjected: boolean;
 }
@@ -41,7 +41,7 @@ export const StatePane = memo(function StatePane({
         )}
         <KataState shown={shown} event={event} />
       </div>
-      {hasCode && !isProjected && <ActingCode narration={narration} event={event} code={code} />}
+      {hasCode && code.source !== '' && !isProjected && <ActingCode narration={narration} event={event} code={code} />}
     </>
   );
 });
