@@ -36,7 +36,7 @@ test('the check accepts the other run’s tests, sweeps, and tests that this mac
 test('the quick run says what it left out, and which command runs it', () => {
   expect(leftOutLines([quick, { ...slow, path: 'e2e/d.spec.ts' }, mixed, slow])).toEqual([
     'Left out, for npm run test:slow:',
-    '  the tests marked @slow, @go or @java, in 3 files (ops 2, e2e 1)',
+    '  the tests marked @slow, @go, @java or @rust, in 3 files (ops 2, e2e 1)',
     '  import rules, unused code, gofmt and go vet',
   ]);
 });

@@ -34,7 +34,7 @@ export function leftOutLines(files: readonly TestFile[]): string[] {
     .map(([folder, inside]) => `${folder} ${inside.length}`);
   return [
     'Left out, for npm run test:slow:',
-    `  the tests marked @slow, @go or @java, in ${slow.length} files (${folders.join(', ')})`,
+    `  the tests marked @slow, @go, @java or @rust, in ${slow.length} files (${folders.join(', ')})`,
     `  ${staticChecks.slow.map(({ name }) => name).join(', ')}`,
   ];
 }

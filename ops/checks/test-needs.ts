@@ -4,7 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 
-export const needs = ['go', 'java'] as const;
+export const needs = ['go', 'java', 'rust'] as const;
 export type Need = (typeof needs)[number];
 
 type Log = (line: string) => void;
@@ -27,6 +27,14 @@ const tools: Record<Need, Tool> = {
       const { stdout } = spawnSync('java', ['--list-modules'], { encoding: 'utf8' });
       const release = Number(/^jdk\.compiler@(\d+)/m.exec(stdout ?? '')?.[1]);
       return release >= 17 ? undefined : 'found no JDK on PATH. Install version 17 or later.';
+    },
+  },
+  rust: {
+    name: 'Rust',
+    async prepare() {
+      const { stdout } = spawnSync('cargo', ['--version'], { encoding: 'utf8' });
+      const release = Number(/^cargo 1\.(\d+)/.exec(stdout ?? '')?.[1]);
+      return release >= 78 ? undefined : 'found no cargo on PATH. Install version 1.78 or later.';
     },
   },
 };

@@ -35,7 +35,7 @@ function grade(...args: string[]): Promise<{ code: number; stdout: string; stder
 /** The verdict for these arguments, without the seconds that the command's own processes take to start. */
 async function verdictFor(...args: string[]): Promise<Verdict> {
   const { request } = await readCommand(args);
-  if ('command' in request) throw new Error('The judge takes no --exec');
+  if ('command' in request || 'built' in request) throw new Error('The judge takes no --exec');
   return judge.grade(request);
 }
 const textOf = (verdict: Verdict): string => verdictText(verdict, { colours: false });

@@ -14,12 +14,18 @@ import { noteEdit } from './grade/last-edit.ts';
 import { prepareLanguage } from './grade/prepare-language.ts';
 import { type Command, readCommand } from './grade/read-command.ts';
 import { verdictText } from './grade/verdict-text.ts';
+import { gradeLocal } from './working-folder/grade-local.ts';
+import { watch } from './working-folder/watch.ts';
 
 async function main(args: string[]): Promise<number> {
   const command = await readCommand(args);
-  const { request, json, folder } = command;
-  const graded = 'command' in request ? gradeExec(request, args, folder) : gradeSource(request, folder);
-  const { verdict, notes } = await graded.catch((error: unknown) => {
+  const { json, working } = command;
+  if (working && command.watches)
+    return watch(
+      working,
+      args.filter((arg) => !arg.startsWith('--watch')),
+    );
+  const { verdict, notes } = await grade(command, args).catch((error: unknown) => {
     throw error instanceof CannotReplay ? new UsageError(`${error.message}${adviceFor(command)}`) : error;
   });
   if (command.mayMeanFolder && verdict.kind !== 'internal-error' && verdict.suite !== command.replayedSuite)
@@ -32,9 +38,22 @@ async function main(args: string[]): Promise<number> {
   return exitCodeOf(verdict.kind);
 }
 
-async function textOf(verdict: Verdict, { request, file, all }: Command): Promise<string> {
+function grade({ request, folder }: Command, args: string[]): Promise<{ verdict: Verdict; notes: string[] }> {
+  if ('command' in request) return gradeExec(request, args, folder);
+  return 'built' in request ? gradeLocal(request, folder) : gradeSource(request, folder);
+}
+
+async function textOf(verdict: Verdict, { request, file, all, working }: Command): Promise<string> {
+  const colours = process.stdout.isTTY && !process.env.NO_COLOR;
+  // Less than a whole verdict says nothing about the steps.
+  const isWhole = !request.replay && request.part === undefined && request.schedules === undefined;
+  if (working && isWhole && 'source' in request) {
+    // Imported late, because its Markdown tools would slow down every other call.
+    const { tellLesson } = await import('./working-folder/lesson.ts');
+    return tellLesson(verdict, working, request.source, { colours, all });
+  }
   return verdictText(verdict, {
-    colours: process.stdout.isTTY && !process.env.NO_COLOR,
+    colours,
     replay: request.replay,
     changes: file !== undefined && 'source' in request ? await noteEdit(file, request, verdict) : [],
     all,

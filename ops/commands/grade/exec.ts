@@ -21,24 +21,30 @@ export async function gradeExec(
   args: string[],
   folder?: JudgedKata,
 ): Promise<{ verdict: Verdict; notes: string[] }> {
+  const result = await gradeCommand(request, folder);
+  return { verdict: result.verdict, notes: notesOn(result, request, args) };
+}
+
+type Driver = ProgramRequest['driver'];
+
+export async function gradeCommand(request: ExecRequest, folder?: JudgedKata, driver?: Driver): Promise<ProgramResult> {
   if (process.platform === 'win32')
     throw new UsageError('--exec needs Linux or macOS. On Windows, run it in the Windows Subsystem for Linux.');
   try {
-    const result = await gradeProgram(programRequestOf(request, folder), { signal: stopSignal(), onProgress: show });
-    return { verdict: result.verdict, notes: notesOn(result, request, args) };
+    return await gradeProgram(programRequestOf(request, folder, driver), { signal: stopSignal(), onProgress: show });
   } finally {
     showStatus('');
   }
 }
 
-export function programRequestOf(request: ExecRequest, folder?: JudgedKata): ProgramRequest {
+export function programRequestOf(request: ExecRequest, folder?: JudgedKata, driver?: Driver): ProgramRequest {
   const kata = folder ?? suiteFiles().find(({ slug }) => slug === request.kata);
   // A kata that someone has added may take only TypeScript and JavaScript.
   if (!kata?.facadeFile) throw new UsageError(`--exec cannot judge ${request.kata}, because that kata has no facade.`);
   const wording = kata.folder
-    ? readFolderWording(kata.folder.description, 'protocol')
+    ? readFolderWording(kata.folder.description, driver?.language ?? 'protocol')
     : readWording(join(root, 'content/katas', kata.slug), 'protocol');
-  return { ...request, kata, wording: wording! };
+  return { ...request, kata, wording: wording!, driver };
 }
 
 const stderrLinesMax = 20;

@@ -6,7 +6,7 @@ import { failedAt } from '#contract/testing/verdicts.ts';
 import { noteEdit } from './last-edit.ts';
 
 const note = (home: string, source: string, held: number, file = 'node.ts') =>
-  noteEdit(file, { kata: 'raft-election', language: 'typescript', source }, failedAt(held, ['a']), home);
+  noteEdit(file, { kata: 'raft-election', source }, failedAt(held, ['a']), home);
 
 test('grade compares a file with its own last version, however often it is graded', async () => {
   using home = mkdtempDisposableSync(join(tmpdir(), 'graded '));

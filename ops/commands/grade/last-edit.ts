@@ -15,7 +15,7 @@ const noteSchema = z.object({ sourceHash: z.string(), now: baselineSchema, befor
 /** Notes the verdict under `home`. A note that cannot be read or written costs only the comparison. */
 export async function noteEdit(
   file: string,
-  { kata, part, schedules, source }: GradeRequest,
+  { kata, part, schedules, source }: Omit<GradeRequest, 'language'>,
   verdict: Verdict,
   home = root,
 ): Promise<Change[]> {

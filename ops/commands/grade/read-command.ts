@@ -1,28 +1,37 @@
 /** Turns the command line and the files that it names into a request for the judge. */
+import { resolve } from 'node:path';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
 import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
 import { judgedForAuthor } from '#content/kata-files/judged-folder.ts';
 import { isLaterKata } from '#content/reserved-slugs.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { type Flags, parseFlags } from '#contract/command/flags.ts';
+import { isOwnKata } from '#contract/folder/own-slug.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import { type GradeRequest, seedSchema } from '#contract/judge/request.ts';
 import { findLanguageOfFile, languageTraits, languages } from '#contract/language/languages.ts';
+import { isLocalLanguage, languageName, type LocalLanguage } from '#contract/language/local-languages.ts';
+import { commandIn, findWorkingFolder, settingsFile, type WorkingFolder } from '../working-folder/working-folder.ts';
 import { UsageError } from './exit-code.ts';
 import { namesFolder, openFolder } from './kata-folder.ts';
-import { chooseReplay, parseSaved } from './read-replay.ts';
+import { chooseReplay, parseSaved, type Saved } from './read-replay.ts';
 import { readSource, whyUnreadable } from './read-source.ts';
 
 /** Without --silent, npm prints lines of its own before the verdict. */
 export const gradeLine = (args: string): string => commandLine('grade', args).replace(/^npm run/, '$& --silent');
 
-const usage = `Usage: ${gradeLine('<kata> <file>')} [--json] [--all] [--part NAME] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]. In place of <kata>, a folder names a kata of your own. In place of <file>, --exec 'COMMAND' judges a program in any language.`;
+const startLine = commandLine('kata', 'start KATA --language NAME');
+
+const usage = `Usage: ${gradeLine('<kata> <file>')} [--json] [--all] [--part NAME] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]. In place of <kata>, a folder names a kata of your own. In place of <file>, --exec 'COMMAND' judges a program in any language. In a folder from ${startLine}, leave out both.`;
 
 /** What `--exec` asks for. It is no part of a `GradeRequest`, so that nobody can send one to a site. */
 export type ExecRequest = Omit<GradeRequest, 'language' | 'source'> & { command: string };
 
+/** A working folder in Java or Rust, which must be `built` first. */
+export type LocalRequest = Omit<GradeRequest, 'language'> & { language: LocalLanguage; built: WorkingFolder };
+
 export interface Command {
-  request: GradeRequest | ExecRequest;
+  request: GradeRequest | ExecRequest | LocalRequest;
   /** The kata, if the command names a folder instead of a slug. */
   folder?: JudgedKata;
   json: boolean;
@@ -34,6 +43,9 @@ export interface Command {
   replayedSuite?: string;
   /** Set if only that verdict names the kata, and an instructor's folder may have the same slug as ours. */
   mayMeanFolder?: boolean;
+  /** Set if the command names a working folder, or runs in one without arguments. */
+  working?: WorkingFolder;
+  watches?: boolean;
 }
 
 const flagKinds = {
@@ -45,6 +57,7 @@ const flagKinds = {
   schedules: 'text',
   replay: 'text',
   rule: 'text',
+  watch: 'switch',
 } as const;
 type GradeFlags = Flags<typeof flagKinds>;
 
@@ -55,6 +68,9 @@ export async function readCommand(args: string[]): Promise<Command> {
     allowPositionals: true,
     refusal: (problem) => new UsageError(`${problem} ${usage}`),
   });
+  const working = flags.exec === undefined ? findWorkingFolder(positionals) : undefined;
+  if (working) return readWorkingCommand(working, flags);
+  if (flags.watch) throw new UsageError(`--watch needs a working folder. To write one: ${startLine}`);
   if (flags.exec !== undefined && positionals.length > 1)
     throw new UsageError(`--exec takes the place of a file. Put its whole command in quotes: --exec 'java Raft.java'.`);
   // The command stands where a file would.
@@ -65,10 +81,51 @@ export async function readCommand(args: string[]): Promise<Command> {
   if (!kata || !file || others.length > 0 || flags.rule !== undefined) throw new UsageError(usage);
   const folder = findFolder(kata);
   const solution = await readSolution(kata, flags, file, folder);
-  const seed = seedOf(flags);
-  const schedules = wholeNumber('--schedules', flags.schedules, 1, 10_000_000);
-  return { json: flags.json, all: flags.all, file: positionals[1], folder, request: { ...solution, seed, schedules } };
+  const request = { ...solution, ...readSearch(flags) };
+  return { json: flags.json, all: flags.all, file: positionals[1], folder, request };
 }
+
+const readSearch = (flags: GradeFlags): Pick<GradeRequest, 'seed' | 'schedules'> => ({
+  seed: seedOf(flags),
+  schedules: wholeNumber('--schedules', flags.schedules, 1, 10_000_000),
+});
+
+async function readWorkingCommand(working: WorkingFolder, flags: GradeFlags): Promise<Command> {
+  const { kata, language, file, path } = working;
+  if (isOwnKata(kata))
+    throw new UsageError(`Only your site has this kata’s suite, so submit instead: ${commandIn(path, 'submit')}`);
+  if (flags.rule !== undefined && flags.replay === undefined) throw new UsageError(usage);
+  const folder = findFolder(working.folder);
+  if (working.folder !== undefined && !folder)
+    throw new UsageError(`Found no kata.json in ${working.folder}. If that folder has moved, correct ${settingsFile}.`);
+  const saved = flags.replay === undefined ? undefined : await readSaved(flags.replay, flags);
+  if (saved && saved.kata !== kata) throw wrongKata(flags.replay!, saved, kata);
+  const { part = saved?.part } = flags;
+  const chosen = { kata: checkedKata(kata, part, folder), part, source: await readFile(resolve(file)) };
+  const search = readSearch(flags);
+  const replay = saved && { seed: search.seed ?? saved.seed, replay: chooseReplay(saved, flags.replay!, flags.rule) };
+  if (isLocalLanguage(language) && !folder && !findKata(kata)?.inFolder)
+    throw new UsageError(`${kata} has no driver for ${languageName(language)}. Correct ${settingsFile}.`);
+  const judged = isLocalLanguage(language) ? { language, built: working } : { language };
+  const request = { ...chosen, ...search, ...replay, ...judged };
+  return {
+    json: flags.json,
+    all: flags.all,
+    watches: flags.watch,
+    working,
+    folder,
+    request,
+    replayedSuite: saved?.suite,
+  };
+}
+
+async function readSaved(verdictFile: string, { schedules }: GradeFlags): Promise<Saved> {
+  if (schedules !== undefined) throw new UsageError('--replay plays one given schedule, so it takes no --schedules.');
+  return parseSaved(await readFile(verdictFile), verdictFile);
+}
+
+const wrongKata = (verdictFile: string, saved: Saved, kata: string): UsageError =>
+  new UsageError(`${verdictFile} is for ${JSON.stringify(saved.kata)}, not for ${kata}.`);
 
 /** Undefined unless the word names a kata's folder. */
 function findFolder(typed: string | undefined): JudgedKata | undefined {
@@ -83,12 +140,9 @@ async function readReplayCommand(verdictFile: string, flags: GradeFlags, positio
   const [file, kata, ...others] = positionals.toReversed();
   if (!file) throw new UsageError(`A verdict holds no source, so name the file to replay it on. ${usage}`);
   if (others.length > 0) throw new UsageError(usage);
-  if (flags.schedules !== undefined)
-    throw new UsageError('--replay plays one given schedule, so it takes no --schedules.');
-  const saved = parseSaved(await readFile(verdictFile), verdictFile);
+  const saved = await readSaved(verdictFile, flags);
   const folder = findFolder(kata);
-  if (kata !== undefined && (folder?.slug ?? kata) !== saved.kata)
-    throw new UsageError(`${verdictFile} is for ${JSON.stringify(saved.kata)}, not for ${kata}.`);
+  if (kata !== undefined && (folder?.slug ?? kata) !== saved.kata) throw wrongKata(verdictFile, saved, kata);
   const seed = seedOf(flags) ?? saved.seed;
   const request = {
     seed,
@@ -99,12 +153,8 @@ async function readReplayCommand(verdictFile: string, flags: GradeFlags, positio
   return { json: flags.json, all: flags.all, folder, request, replayedSuite: saved.suite, mayMeanFolder };
 }
 
-async function readSolution(
-  named: string,
-  { part, exec }: GradeFlags,
-  file: string,
-  folder?: JudgedKata,
-): Promise<Command['request']> {
+/** Returns the slug, unless there is no such kata or part. */
+function checkedKata(named: string, part: string | undefined, folder?: JudgedKata): string {
   const kata = folder?.slug ?? named;
   // A folder may have the slug of a kata of ours, without being that kata.
   const listed = folder ? undefined : findKata(kata);
@@ -118,10 +168,23 @@ async function readSolution(
     throw new UsageError(
       `${kata} has no part ${JSON.stringify(part)}. ${known ? `Use --part ${known}, or leave it out.` : 'Leave out --part.'}`,
     );
+  return kata;
+}
+
+async function readSolution(
+  named: string,
+  { part, exec }: GradeFlags,
+  file: string,
+  folder?: JudgedKata,
+): Promise<GradeRequest | ExecRequest> {
+  const kata = checkedKata(named, part, folder);
   if (exec !== undefined) return { kata, part, command: exec };
   const language = findLanguageOfFile(file);
-  if (!language) throw new UsageError(`${unknownLanguage(file)} For another language, use --exec.`);
-  const offered = listed?.languages ?? languages;
+  if (!language)
+    throw new UsageError(
+      `${unknownLanguage(file)} For another language, use --exec. Java and Rust have a starter: ${startLine}`,
+    );
+  const offered = folder ? languages : findKata(kata)!.languages;
   if (!offered.includes(language)) {
     const names = offered.map((one) => languageTraits[one].name).join(' or ');
     throw new UsageError(`Cannot grade ${kata} in ${languageTraits[language].name}. Write it in ${names}.`);

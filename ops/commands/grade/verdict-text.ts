@@ -38,18 +38,21 @@ interface TextOptions {
   all?: boolean;
   /** Says how to see the counterexamples that are left out. */
   more?: string;
+  /** A lesson's first line, which counts steps. It replaces the stages. */
+  headway?: string;
 }
 
 /** The whole verdict, without a newline at its end. */
 export function verdictText(verdict: Verdict, options: TextOptions): string {
-  const { colours, replay, changes = [], more } = options;
+  const { colours, replay, changes = [], more, headway } = options;
   const paint = painter(colours);
   const [heading, ...rest] = body(verdict, options, paint);
   const printed = printedViolations(verdict, options);
   return [
+    ...(headway !== undefined && (verdict.kind !== 'failed' || isUnfinished(verdict)) ? [headway, ''] : []),
     heading,
     // A pass needs no list to say that every stage held, and one schedule says nothing about a stage.
-    ...(verdict.kind === 'passed' || replay ? [] : paragraph(stageLines(stagesOf(verdict), paint))),
+    ...(verdict.kind === 'passed' || replay || headway ? [] : paragraph(stageLines(stagesOf(verdict), paint))),
     ...paragraph(changes.map((change) => changeLine(change, paint))),
     ...rest,
     ...printed.flatMap((violation) => violationLines(verdict, violation, paint)),
@@ -98,7 +101,8 @@ function stageLines(stages: readonly StageResult[], paint: Paint): string[] {
   return shares ? [...lines, '', shares] : lines;
 }
 
-function failedHeading(verdict: Verdict, { replay }: TextOptions, paint: Paint): string {
+function failedHeading(verdict: Verdict, { replay, headway }: TextOptions, paint: Paint): string {
+  if (headway !== undefined) return headway;
   if (replay) return `${paint('red', '○ Failed')}: this schedule breaks a rule.`;
   const stages = stagesOf(verdict);
   const held = stages.filter(({ outcome }) => outcome === 'held').length;

@@ -22,8 +22,9 @@ const verdictExits = '0 passed; 1 did not pass; 2 wrong usage; 70 there is no ve
 const forLearners = {
   grade: {
     takes: 'KATA FILE',
-    does: 'judges a file, or with --exec any program; KATA is a slug, or a kata’s folder',
+    does: 'judges a file, or with --exec any program; KATA is a slug, or a kata’s folder. A working folder needs neither',
     options: {
+      '--watch': 'in a working folder, judges again at each save',
       "--exec 'COMMAND'": 'takes the place of FILE, and judges a program in any language, without a sandbox',
       '--all': 'prints every counterexample, not just the one to fix first',
       '--part NAME': 'judges only this part of the kata, as an attempt from memory does',
@@ -37,7 +38,7 @@ const forLearners = {
   },
   submit: {
     takes: 'KATA FILE',
-    does: 'submits a file as practice to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN',
+    does: 'submits a file as practice to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN. A working folder needs no arguments',
     options: json,
     exits: verdictExits,
   },
@@ -49,12 +50,14 @@ const forLearners = {
   },
   kata: {
     takes: 'ACTION FOLDER',
-    does: 'starts a kata of your own, checks it, or pushes it to a site',
+    does: 'starts a kata in your own editor; or writes a kata of your own, checks it, or pushes it to a site',
     options: {
+      start: 'takes a KATA before the optional FOLDER, and writes a working folder with its task and a starter',
       new: 'writes a small, complete kata into a new folder',
       check:
         'says whether the kata is fit to set and what a verdict costs, and refreshes its types, contracts and starters',
       push: 'uploads it to the site at QUORUM_DOJO_URL, with QUORUM_DOJO_TOKEN, and waits for the site’s check',
+      '--language NAME': 'with start, chooses typescript, javascript, python, go, java or rust',
       '--from SLUG': 'with new, copies a kata that we ship as a folder, such as quorum-register',
       '--seeds N': 'with check, judges each solution and mutant with this many seeds, instead of 3',
       '--cohort COHORT': 'with push, names the cohort by its id, address or name, if you lead several',
@@ -62,7 +65,7 @@ const forLearners = {
     exits: '0 written, or fit to set; 1 not fit to set; 2 wrong usage; 70 the check could not finish',
   },
   katas: { does: 'lists the katas that grade can judge' },
-  example: { does: 'prints Raft.java, a starter for grade --exec' },
+  example: { does: 'prints Raft.java, raft-election’s starter for grade --exec' },
 };
 
 /** @type {Record<string, Usage>} */

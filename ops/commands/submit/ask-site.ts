@@ -11,6 +11,8 @@ export interface Site {
   warn(line: string): void;
   /** What the user should do if the site stays away. */
   ifAway: string;
+  /** Set if the command can do without an answer, and so should not wait through an outage. */
+  isOptional?: boolean;
   /** `askSite` sets it at the first answer. */
   hasAnswered?: true;
 }
@@ -48,6 +50,7 @@ export async function askSite<Answer>(site: Site, path: string, schema: z.ZodTyp
       return answerIn(reply, schema, origin);
     }
     const away = `${origin} is not answering (${reply.why}).`;
+    if (site.isOptional) throw new Error(away);
     if (clock.nowMs() >= endMs) throw new Error(`${away} ${site.ifAway}`);
     if (tries === 1) site.warn(`${away} Trying again for ${timeoutMs / 1000} s …`);
     await clock.pause(retryMs);

@@ -1,0 +1,146 @@
+/** Builds a working folder in Java or Rust with the machine's own compiler. */
+import { execFile } from 'node:child_process';
+import { hash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { z } from 'zod';
+import { type LocalLanguage, localTraits } from '#contract/language/local-languages.ts';
+import { printable } from '#contract/text/sanitise.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
+import { UsageError } from '../grade/exit-code.ts';
+import { readFile } from '../grade/read-command.ts';
+import { sourceFiles, stateFolder, type WorkingFolder } from './working-folder.ts';
+
+export interface CompileError {
+  /** The first error. Its line is set only if it lies in the learner's file. */
+  message: string;
+  line?: number;
+  /** All errors, as the compiler wrote them. */
+  output: string;
+}
+
+export type Built = { kind: 'built'; command: string } | ({ kind: 'error' } & CompileError);
+
+/** Throws a `UsageError` if the machine cannot build the language at all. */
+export const build = (folder: WorkingFolder, language: LocalLanguage, signal: AbortSignal): Promise<Built> =>
+  ({ java: buildJava, rust: buildRust })[language](folder, signal);
+
+interface Ran {
+  isOk: boolean;
+  stdout: string;
+  stderr: string;
+}
+
+const outputBytesMax = 64 * 2 ** 20;
+
+/** A program that is missing just fails. */
+async function run(program: string, args: string[], cwd: string, signal: AbortSignal): Promise<Ran> {
+  const ran = await new Promise<Ran>((resolve) => {
+    execFile(program, args, { cwd, signal, maxBuffer: outputBytesMax }, (error, stdout, stderr) =>
+      resolve({ isOk: !error, stdout, stderr }),
+    );
+  });
+  signal.throwIfAborted();
+  return ran;
+}
+
+/** For a failure that names no line of source, such as a missing linker. */
+const cannotBuild = (program: string, output: string): UsageError =>
+  new UsageError(`${program} could not build this folder:\n${printable(output.trim(), 4_000)}`);
+
+/**
+ * A verdict takes seconds, in which neither the optimising compiler nor a parallel collector pays off. With `hashCode=2`
+ * all identities hash alike, so a HashSet of enums or plain objects keeps one order.
+ */
+const jvmFlags = [
+  '-XX:+IgnoreUnrecognizedVMOptions',
+  '-XX:TieredStopAtLevel=1',
+  '-XX:+UseSerialGC',
+  '-XX:-UsePerfData',
+  '-XX:+UnlockExperimentalVMOptions',
+  '-XX:hashCode=2',
+  '-XX:-OmitStackTraceInFastThrow',
+  '-Xmx512m',
+];
+
+/** It compiles copies, because javac refuses a byte order mark and guesses no encoding. */
+async function buildJava(folder: WorkingFolder, signal: AbortSignal): Promise<Built> {
+  const home = join(folder.path, stateFolder, 'java');
+  const classes = join(home, 'classes');
+  // A class path cannot name a folder with a colon.
+  const built: Built = {
+    kind: 'built',
+    command: `cd ${shellWord(classes)} && exec java ${jvmFlags.join(' ')} -cp . dojo.Main`,
+  };
+  const read = async (path: string) =>
+    [path, (await readFile(join(folder.path, path))).replace(/^\uFEFF/, '')] as const;
+  const sources = await Promise.all(sourceFiles(folder).map(read));
+  const version = await run('java', ['-version'], folder.path, signal);
+  const stamp = { file: join(home, 'stamp'), text: hash('sha256', JSON.stringify([version, sources])) };
+  if (existsSync(stamp.file) && readFileSync(stamp.file, 'utf8') === stamp.text) return built;
+
+  rmSync(home, { recursive: true, force: true });
+  for (const [path, text] of sources) {
+    mkdirSync(dirname(join(home, path)), { recursive: true });
+    writeFileSync(join(home, path), text);
+  }
+  // Through `java`, the compiler is of the release that will run its classes.
+  const javac = [
+    '-XX:TieredStopAtLevel=1',
+    '-XX:+UseSerialGC',
+    '-Dfile.encoding=UTF-8',
+    '-Duser.language=en',
+    '-m',
+    'jdk.compiler/com.sun.tools.javac.Main',
+  ];
+  const options = ['-g', '-nowarn', '-proc:none', '-encoding', 'UTF-8', '-cp', '.', '-d', classes];
+  const { isOk, stderr } = await run(
+    'java',
+    [...javac, ...options, localTraits.java.solution, 'dojo/Main.java'],
+    home,
+    signal,
+  );
+  if (isOk) {
+    writeFileSync(stamp.file, stamp.text);
+    return built;
+  }
+  const modules = await run('java', ['--list-modules'], home, signal);
+  if (!(Number(/^jdk\.compiler@(\d+)/m.exec(modules.stdout)?.[1]) >= 17))
+    throw new UsageError(
+      'Java needs a JDK 17 or later on your PATH: install one from https://adoptium.net, or your system’s package default-jdk.',
+    );
+  const [, file, line, message] = /^(.+\.java):(\d+): error: (.*)/m.exec(stderr) ?? [];
+  if (message === undefined) throw cannotBuild('javac', stderr);
+  return { kind: 'error', message, ...(file === localTraits.java.solution && { line: Number(line) }), output: stderr };
+}
+
+/** One of the lines that cargo writes as JSON. */
+const cargoNewsSchema = z.object({
+  executable: z.string().nullish(),
+  message: z
+    .object({
+      level: z.string(),
+      message: z.string(),
+      rendered: z.string().nullable(),
+      spans: z.array(z.object({ file_name: z.string(), line_start: z.int(), is_primary: z.boolean() })),
+    })
+    .optional(),
+});
+
+async function buildRust({ path }: WorkingFolder, signal: AbortSignal): Promise<Built> {
+  const { isOk, stdout, stderr } = await run('cargo', ['build', '--quiet', '--message-format=json'], path, signal);
+  const news = stdout.match(/^\{.*/gm)?.map((line) => cargoNewsSchema.parse(JSON.parse(line))) ?? [];
+  const executable = news.findLast((one) => one.executable)?.executable;
+  if (isOk && executable) return { kind: 'built', command: `exec ${shellWord(executable)}` };
+
+  const version = await run('cargo', ['--version'], path, signal);
+  if (!(Number(/^cargo 1\.(\d+)/.exec(version.stdout)?.[1]) >= 78))
+    throw new UsageError('Rust needs cargo 1.78 or later on your PATH: install it from https://rustup.rs.');
+  // A starter's unused parameters would bury the errors in warnings.
+  const errors = news.flatMap(({ message }) => (message?.level === 'error' ? message : []));
+  const output = errors.map(({ rendered }) => rendered).join('');
+  const place = errors[0]?.spans.find((span) => span.is_primary);
+  if (!place) throw cannotBuild('cargo', output + stderr);
+  const isOwn = place.file_name === localTraits.rust.solution;
+  return { kind: 'error', message: errors[0]!.message, ...(isOwn && { line: place.line_start }), output };
+}
