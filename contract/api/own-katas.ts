@@ -40,7 +40,7 @@ export const kataTaskSchema = z.object({
   task: z.string().describe('Markdown, with the fine print. It may quote the kata’s author.'),
   contract: z.string(),
   starter: z.string(),
-  pictures: z.record(pathSchema, z.base64()).describe('Those that the task names, in Base64, by their paths.'),
+  pictures: z.record(pathSchema, z.string()).describe('Those that the task names, in Base64, by their paths.'),
 });
 
 const checkSchema = z.object({

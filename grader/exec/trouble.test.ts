@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { except } from '#contract/testing/depth.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import { kataFile, wrapping } from './testing/commands.ts';
 import { grade, isAlive, scratchFile, withChild } from './testing/grading.ts';
 
@@ -68,6 +69,13 @@ const troubles: [name: string, command: string, error: RegExp][] = [
     serving(`echo "[\\"done\\",$((count += 1))]"`),
     /share state between lives.*but with `\["done",1\]` when it ran alone/,
   ],
+  [
+    'orders its calls by the lives before, as a hash table of objects does',
+    serving(
+      `count=$((count + 1)); printf '["clearTimer",%d]\\n' $((count % 7 + 1)) 1 2 3 4 5 6 7 | awk '!seen[$0]++'; ${done}`,
+    ),
+    /because its order is random.*Only the order differs/,
+  ],
 ];
 const repetitive = [
   'is no program',
@@ -86,6 +94,14 @@ test.each(except(troubles, repetitive, ([name]) => name))(
     expect(await errorOf(command)).toMatch(error);
   },
 );
+
+test('the verdict blames no sharing if two processes agree on an order by chance', async () => {
+  // The judge's own process has one order, the next four have another, and later ones have the first again.
+  const starts = shellWord(scratchFile('starts'));
+  const order = `echo >>${starts}; case $(($(wc -l <${starts}))) in [2-5]) first=1 ;; *) first=2 ;; esac`;
+  const error = await errorOf(`${order}; ${serving(`echo "[\\"clearTimer\\",$first]"; ${done}`)}`);
+  expect(error).toMatch(/^Your program is not deterministic/);
+});
 
 const rightClocks = wrapping('logical-clocks', kataFile('logical-clocks', 'solutions/draw-again.js'));
 test.each([

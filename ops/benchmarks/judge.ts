@@ -39,7 +39,7 @@ import { tryBuildGo } from '../build/try-go.ts';
 import { measureAgainst } from './judge/against.ts';
 import { checkOut, type EarlierJudge } from './judge/check-out.ts';
 import { commonLanguages } from './judge/common-languages.ts';
-import { measureExec } from './judge/exec.ts';
+import { measureExec, measureWorkingFolders } from './judge/exec.ts';
 import { table, type Figure } from './judge/figures.ts';
 import { comparedFolders, comparedLanguages, measureFolders } from './judge/folders.ts';
 import { measuredFolders, measuredKatas, type MeasuredKata, type SolvedKata } from './judge/katas.ts';
@@ -79,7 +79,7 @@ const print = (figures: readonly Figure[]) =>
   console.log(flags.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const furtherLanguages = languages.filter(isFurtherLanguage);
-const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix', 'folders', 'search'];
+const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix', 'folders', 'search', 'local'];
 if (flags.only !== undefined && !parts.includes(flags.only)) {
   say(`There is no part "${flags.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
@@ -95,6 +95,10 @@ if (flags.only === 'folders') {
 if (flags.language !== undefined) {
   say('--language narrows only --only folders. Add that, or use --only python or --only go.');
   process.exit(2);
+}
+if (flags.only === 'local') {
+  print(await runCommand(measureWorkingFolders));
+  process.exit(0);
 }
 if (flags.only === 'search') {
   await runCommand(compareSearches);

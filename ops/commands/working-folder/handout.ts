@@ -10,6 +10,7 @@ import type { LocalLanguage } from '#contract/language/local-languages.ts';
 import { sandboxGlobals, sandboxLibraries } from '#contract/language/sandbox-globals.ts';
 import { goVersion } from '#grader/sandbox/go/toolchain/hooks.ts';
 import { root } from '#ops/build/root.ts';
+import { UsageError } from '../grade/exit-code.ts';
 import { solutionFile, stateFolder, verdictFile } from './working-folder.ts';
 
 export type Code =
@@ -52,6 +53,8 @@ function siteFiles(name: string, { language, contract, starter }: Extract<Code, 
       return { ...solution, [`${pythonModuleOf(name)}.pyi`]: contract, 'pyrightconfig.json': pyrightconfig };
     case 'go': {
       const contractPackage = /^package (\w+)$/m.exec(contract)?.[1];
+      if (contractPackage === undefined)
+        throw new UsageError('Cannot start this kata, because its contract has no package.');
       return { ...solution, [`${contractPackage}/api.go`]: contract, 'go.mod': `module dojo\n\ngo ${goVersion}\n` };
     }
   }
