@@ -34,8 +34,7 @@ export function driverTroubleText(found: Found, timeouts: Timeouts, language: Lo
 }
 
 /** A driver writes this to standard error if it is interrupted, or its learner's code exits. */
-export const findStoppedLine = ({ stderr }: Found['exit']): number | undefined =>
-  Number(/^At line (\d{1,7})\.$/m.exec(stderr)?.[1]) || undefined;
+export const stoppedLine = /^At line (\d{1,7})\.$/m;
 
 /** Under our drivers, only a process's own randomness can change an order. So a life that is steady alone shares state. */
 function unsteadyText(
@@ -48,11 +47,11 @@ function unsteadyText(
   const one = contrast(calls[0], calls[1]);
   const another = contrast(calls[1], calls[0]);
   if (kind === 'sharing')
-    return `Your nodes share state. In ${event}, a node called ${one}, but ${another} when it ran alone on the same events. Keep nothing that changes in a static variable, not even a counter.`;
+    return `Your nodes seem to share state. In ${event}, a node called ${one}, but ${another} when it ran alone on the same events. Keep nothing that changes in a static variable, not even a counter. If you have none, look for a rare use of the real clock or of unseeded randomness.`;
   const twice = `Given the same events twice, it called ${one} once and ${another} the other time, in ${event}.`;
   return isReordered
     ? `Your node works in a random order. ${twice} ${aboutOrder}`
-    : `Your node is not deterministic. ${twice} Take time and random numbers only from Env, and start no threads. ${aboutOrder}`;
+    : `Your node is not deterministic. ${twice} ${aboutOrder} Also take time and random numbers only from Env, and start no threads.`;
 }
 
 /** Undefined unless the event runs the learner's code. */

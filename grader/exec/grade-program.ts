@@ -24,7 +24,7 @@ import type { Outcome } from '../sandbox/outcome.ts';
 import { cutShort } from '../sandbox/processes/cut-short.ts';
 import type { SuiteDescription } from '../sandbox/realm-protocol.ts';
 import { BrokenKata, kataScriptOf } from '../kata-script.ts';
-import { driverTroubleText, findStoppedLine } from './driver-trouble.ts';
+import { driverTroubleText, stoppedLine } from './driver-trouble.ts';
 import { defaultTimeouts } from './protocol.ts';
 import { enterRealm } from './realm.ts';
 import { type TaskResult, type RunTask, type TaskRunnerOptions, withTaskRunner } from './task-runner.ts';
@@ -134,7 +134,7 @@ async function judgeSteadily(
 }
 
 async function findLine(runTask: RunTask, { difference, exit }: Found): Promise<number | undefined> {
-  if (!difference) return findStoppedLine(exit);
+  if (!difference) return Number(stoppedLine.exec(exit.stderr)?.[1]) || undefined;
   const found = await runTask('findLine', difference);
   return found.kind === 'result' ? found.result : undefined;
 }

@@ -43,18 +43,19 @@ export function troubleText({ trouble, exit }: Found, timeouts: Timeouts): strin
   }
 }
 
-/** An order that follows objects' identities depends on the lives before, so it looks like sharing. */
-function unsteadyText(trouble: Extract<Trouble, { kind: 'unsteady' | 'sharing' }>): string {
+function unsteadyText({ kind, isReordered, ...trouble }: Extract<Trouble, { kind: 'unsteady' | 'sharing' }>): string {
   const event = quote(trouble.event);
-  const twice = `Given the same events twice, a life answered ${event} once with ${contrast(trouble.line, trouble.other)} and once with ${contrast(trouble.other, trouble.line)}.`;
-  if (trouble.isReordered)
-    return `Your program is not deterministic, because its order is random. ${twice} Only the order differs, so look for a loop over a hash table, and use a sorted one instead.`;
-  switch (trouble.kind) {
-    case 'unsteady':
-      return `Your program is not deterministic. ${twice} Take time and random numbers only from the judge, use no threads, and do not rely on the order of a hash table.`;
-    case 'sharing':
-      return `Your program seems to share state between lives. A life answered ${event} with ${contrast(trouble.line, trouble.other)}, but with ${contrast(trouble.other, trouble.line)} when it ran alone on the same events. Keep nothing in global or static variables, not even a counter for ids, and begin afresh at each \`start\`. If you do that already, look for a hash table of objects, or a rare use of the real clock or of unseeded randomness.`;
+  const line = contrast(trouble.line, trouble.other);
+  const other = contrast(trouble.other, trouble.line);
+  if (kind === 'sharing') {
+    // An order that follows objects' identities depends on the lives before, just as a shared variable does.
+    const orOrder = isReordered ? ', or to loop over a hash table of objects, whose order is random' : '';
+    return `Your program seems to share state between lives${orOrder}. A life answered ${event} with ${line}, but with ${other} when it ran alone on the same events. Keep nothing in global or static variables, not even a counter for ids, and begin afresh at each \`start\`. If you do that already, look for a rare use of the real clock or of unseeded randomness.`;
   }
+  const advice = isReordered
+    ? 'Only the order differs, so look for a loop over a hash table, whose order is random.'
+    : 'Take time and random numbers only from the judge, use no threads, and do not rely on the order of a hash table.';
+  return `Your program is not deterministic. Given the same events twice, a life answered ${event} once with ${line} and once with ${other}. ${advice}`;
 }
 
 function exitText({ event, last, partial }: Stop & { event: string }, status: number | string): string {

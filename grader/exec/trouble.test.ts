@@ -74,7 +74,7 @@ const troubles: [name: string, command: string, error: RegExp][] = [
     serving(
       `count=$((count + 1)); printf '["clearTimer",%d]\\n' $((count % 7 + 1)) 1 2 3 4 5 6 7 | awk '!seen[$0]++'; ${done}`,
     ),
-    /because its order is random.*Only the order differs/,
+    /share state between lives, or to loop over a hash table of objects/,
   ],
 ];
 const repetitive = [
@@ -98,9 +98,9 @@ test.each(except(troubles, repetitive, ([name]) => name))(
 test('the verdict blames no sharing if two processes agree on an order by chance', async () => {
   // The judge's own process has one order, the next four have another, and later ones have the first again.
   const starts = shellWord(scratchFile('starts'));
-  const order = `echo >>${starts}; case $(($(wc -l <${starts}))) in [2-5]) first=1 ;; *) first=2 ;; esac`;
-  const error = await errorOf(`${order}; ${serving(`echo "[\\"clearTimer\\",$first]"; ${done}`)}`);
-  expect(error).toMatch(/^Your program is not deterministic/);
+  const order = `echo >>${starts}; case $(($(wc -l <${starts}))) in [2-5]) ids='1 2' ;; *) ids='2 1' ;; esac`;
+  const error = await errorOf(`${order}; ${serving(`printf '["clearTimer",%d]\\n' $ids; ${done}`)}`);
+  expect(error).toMatch(/^Your program is not deterministic.*Only the order differs/);
 });
 
 const rightClocks = wrapping('logical-clocks', kataFile('logical-clocks', 'solutions/draw-again.js'));

@@ -49,17 +49,21 @@ export function programRequestOf(request: ExecRequest, folder?: JudgedKata, driv
 
 const stderrLinesMax = 20;
 
+export function stderrLines(stderr: string): string[] {
+  const tail = stderr.trimEnd().split(/\r?\n/).slice(-stderrLinesMax);
+  return ['The end of its standard error:', ...tail.map((line) => `  ${shown(line)}`)];
+}
+
 function notesOn(
   { verdict, unchecked, stderr }: ProgramResult,
   { seed, replay }: ExecRequest,
   args: string[],
 ): string[] {
   // After hundreds of schedules, the end of a log explains nothing but a crash.
-  const helps = stderr.trim() !== '' && ((verdict.kind === 'crashed' && !verdict.unfinished) || replay !== undefined);
-  const tail = stderr.trimEnd().split(/\r?\n/).slice(-stderrLinesMax);
+  const helps = (verdict.kind === 'crashed' && !verdict.unfinished) || replay !== undefined;
   const again = seed === undefined ? [...args, '--seed', String(verdict.seed)] : args;
   return [
-    ...(helps ? ['The end of its standard error:', ...tail.map((line) => `  ${shown(line)}`), ''] : []),
+    ...(helps && stderr.trim() !== '' ? [...stderrLines(stderr), ''] : []),
     ...unchecked.map(({ id, title }) => `Not checked, because the judge has no source: ${title} (${id}).`),
     'Your program ran on this machine, without a sandbox. Nothing is recorded, on a site or anywhere else.',
     `To repeat this run: ${gradeLine(again.map(shellWord).join(' '))}`,

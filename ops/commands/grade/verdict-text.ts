@@ -60,8 +60,8 @@ export function verdictText(verdict: Verdict, options: TextOptions): string {
       ...(isUnfinished(verdict) || (replay && verdict.kind === 'passed') ? [] : ruleLines(verdict, printed)),
       ...(more && printed.length < violationsOf(verdict).length ? [more] : []),
     ]),
-    '',
-    paint('dim', provenance(verdict)),
+    // A working folder that does not compile never reaches the judge.
+    ...(verdict.kind === 'rejected' && verdict.suite === '' ? [] : ['', paint('dim', provenance(verdict))]),
   ].join('\n');
 }
 

@@ -34,14 +34,28 @@ interface Ran {
 const outputBytesMax = 64 * 2 ** 20;
 
 /** A program that is missing just fails. */
-async function run(program: string, args: string[], cwd: string, signal: AbortSignal): Promise<Ran> {
+async function run(program: string, args: string[], cwd: string, signal: AbortSignal, env = process.env): Promise<Ran> {
   const ran = await new Promise<Ran>((resolve) => {
-    execFile(program, args, { cwd, signal, maxBuffer: outputBytesMax }, (error, stdout, stderr) =>
+    execFile(program, args, { cwd, env, signal, maxBuffer: outputBytesMax }, (error, stdout, stderr) =>
       resolve({ isOk: !error, stdout, stderr }),
     );
   });
   signal.throwIfAborted();
   return ran;
+}
+
+const readSources = (folder: WorkingFolder): Promise<(readonly [path: string, text: string])[]> =>
+  Promise.all(
+    sourceFiles(folder).map(async (path) => [path, (await readFile(join(folder.path, path))).replace(/^\uFEFF/, '')]),
+  );
+
+/** Says whether the build in `home` came from these inputs. If not, it has no stamp until a build succeeds. */
+function openStamp(home: string, inputs: unknown): { isCurrent: boolean; write(): void } {
+  const file = join(home, 'stamp');
+  const text = hash('sha256', JSON.stringify(inputs));
+  const isCurrent = existsSync(file) && readFileSync(file, 'utf8') === text;
+  if (!isCurrent) rmSync(file, { force: true });
+  return { isCurrent, write: () => writeFileSync(file, text) };
 }
 
 /** For a failure that names no line of source, such as a missing linker. */
@@ -61,6 +75,7 @@ const jvmFlags = [
   '-XX:hashCode=2',
   '-XX:-OmitStackTraceInFastThrow',
   '-Xmx512m',
+  '-enableassertions',
 ];
 
 /** It compiles copies, because javac refuses a byte order mark and guesses no encoding. */
@@ -72,12 +87,9 @@ async function buildJava(folder: WorkingFolder, signal: AbortSignal): Promise<Bu
     kind: 'built',
     command: `cd ${shellWord(classes)} && exec java ${jvmFlags.join(' ')} -cp . dojo.Main`,
   };
-  const read = async (path: string) =>
-    [path, (await readFile(join(folder.path, path))).replace(/^\uFEFF/, '')] as const;
-  const sources = await Promise.all(sourceFiles(folder).map(read));
-  const version = await run('java', ['-version'], folder.path, signal);
-  const stamp = { file: join(home, 'stamp'), text: hash('sha256', JSON.stringify([version, sources])) };
-  if (existsSync(stamp.file) && readFileSync(stamp.file, 'utf8') === stamp.text) return built;
+  const sources = await readSources(folder);
+  const stamp = openStamp(home, [await run('java', ['-version'], folder.path, signal), sources]);
+  if (stamp.isCurrent) return built;
 
   rmSync(home, { recursive: true, force: true });
   for (const [path, text] of sources) {
@@ -101,7 +113,7 @@ async function buildJava(folder: WorkingFolder, signal: AbortSignal): Promise<Bu
     signal,
   );
   if (isOk) {
-    writeFileSync(stamp.file, stamp.text);
+    stamp.write();
     return built;
   }
   const modules = await run('java', ['--list-modules'], home, signal);
@@ -127,13 +139,27 @@ const cargoNewsSchema = z.object({
     .optional(),
 });
 
-async function buildRust({ path }: WorkingFolder, signal: AbortSignal): Promise<Built> {
-  const { isOk, stdout, stderr } = await run('cargo', ['build', '--quiet', '--message-format=json'], path, signal);
+/**
+ * Cargo goes by times, so it would miss a file that was moved or unpacked into place. And a shared target directory
+ * would confuse one working folder with another.
+ */
+async function buildRust(folder: WorkingFolder, signal: AbortSignal): Promise<Built> {
+  const home = join(folder.path, stateFolder, 'rust');
+  const env = { ...process.env, CARGO_TARGET_DIR: home, CARGO_BUILD_BUILD_DIR: home };
+  const cargo = (...args: string[]): Promise<Ran> => run('cargo', args, folder.path, signal, env);
+  const stamp = openStamp(home, await readSources(folder));
+  if (!stamp.isCurrent && !(await cargo('clean', '--package', 'solution')).isOk)
+    rmSync(home, { recursive: true, force: true });
+
+  const { isOk, stdout, stderr } = await cargo('build', '--quiet', '--message-format=json');
   const news = stdout.match(/^\{.*/gm)?.map((line) => cargoNewsSchema.parse(JSON.parse(line))) ?? [];
   const executable = news.findLast((one) => one.executable)?.executable;
-  if (isOk && executable) return { kind: 'built', command: `exec ${shellWord(executable)}` };
+  if (isOk && executable) {
+    stamp.write();
+    return { kind: 'built', command: `exec ${shellWord(executable)}` };
+  }
 
-  const version = await run('cargo', ['--version'], path, signal);
+  const version = await cargo('--version');
   if (!(Number(/^cargo 1\.(\d+)/.exec(version.stdout)?.[1]) >= 78))
     throw new UsageError('Rust needs cargo 1.78 or later on your PATH: install it from https://rustup.rs.');
   // A starter's unused parameters would bury the errors in warnings.

@@ -37,7 +37,10 @@ export function lessonText(verdict: Verdict, options: LessonOptions): string {
 export const passedSteps = (verdict: Verdict, count: number): number | undefined =>
   verdict.kind === 'passed' ? count : stepsPassed(verdict)?.passed;
 
-function headwayLine(verdict: Verdict, { reached }: LessonOptions, paint: Paint): string | undefined {
+function headwayLine(verdict: Verdict, { lesson, reached }: LessonOptions, paint: Paint): string | undefined {
+  const count = lesson.steps.length;
+  if (verdict.kind === 'passed' && count > 0)
+    return paint('green', `● ${stepsPassedText({ passed: count, of: count })}.`);
   const steps = stepsPassed(verdict);
   if (!steps) return undefined;
   const next = `step ${steps.passed + 1}`;
@@ -77,7 +80,8 @@ function stepLines(
   if (!step || verdict.kind === 'internal-error' || verdict.kind === 'rejected') return [];
   const title = paint('bold', `Step ${current + 1} of ${steps.length}: ${shownTitle(step.title)}`);
   const { look, recipe } = stepPieces(step);
-  const pieces = look && passed === current && failsAtStep(verdict) ? [look, ...recipe] : recipe;
+  const showsOpeningFailure = passed === current && failsAtStep(verdict) && asLesson(verdict).kind === 'failed';
+  const pieces = look && showsOpeningFailure ? [look, ...recipe] : recipe;
   const markdown = printable(pieces.map((piece) => plainMarkdown(piece, spelling)).join('\n\n'), Infinity);
   return ['', title, '', ...withinColumns(markdown).map((line) => `  ${line}`.trimEnd())];
 }

@@ -45,7 +45,10 @@ test('grade leads a learner from step to step, and a slip moves no step back', a
   expect((await grade()).stdout).toMatch(/^○ 0 of 8 steps passed\. An edit broke step 1[^]*\nStep 2 of 8/);
 
   copyFileSync(join(register, 'solutions/two-phases.ts'), file);
-  expect(await grade()).toMatchObject({ code: 0, stdout: expect.stringMatching(/^● Passed[^]*submit\n$/) });
+  expect(await grade()).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^● 8 of 8 steps passed\.\n\n● Passed[^]*submit\n$/),
+  });
 });
 
 test('the lesson names the author’s mistake, from anywhere within the folder', async () => {

@@ -6,7 +6,7 @@ import { budgetIn, executionOf, firstExecution } from '#contract/verdict/executi
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { readSource } from '../grade/read-source.ts';
 import { type LessonOptions, lessonText, passedSteps } from './lesson-text.ts';
-import { readLesson } from './local-kata.ts';
+import { readWorded } from './read-worded.ts';
 import { commandIn, stateFolder, verdictFile, type WorkingFolder } from './working-folder.ts';
 
 /** A file that cannot be read or written costs only what it would have added. */
@@ -16,7 +16,7 @@ export async function tellLesson(
   source: string,
   options: Pick<LessonOptions, 'colours' | 'all'>,
 ): Promise<string> {
-  const lesson = readLesson(folder);
+  const lesson = readWorded(folder);
   const state = join(folder.path, stateFolder);
   const noted = await readSource(join(state, 'reached')).catch(() => '');
   const reached = /^\d{1,3}$/.test(noted.trim()) ? Number(noted) : undefined;
@@ -26,9 +26,16 @@ export async function tellLesson(
       .then(() => writeFile(join(state, 'reached'), `${Math.max(passed, reached ?? 0)}\n`))
       .catch(() => undefined);
   const onward = [...(await viewerLines(verdict, folder, source)), ...submitLines(verdict, folder)];
-  return [lessonText(verdict, { ...options, lesson, reached }), ...(onward.length > 0 ? ['', ...onward] : [])].join(
-    '\n',
-  );
+  return [
+    lessonText(asShown(verdict, folder), { ...options, lesson, reached }),
+    ...(onward.length > 0 ? ['', ...onward] : []),
+  ].join('\n');
+}
+
+/** The protocol calls it a crash if a program hangs or is not deterministic, but its learner sees nothing crash. */
+function asShown(verdict: Verdict, { language }: WorkingFolder): Verdict {
+  const isTrouble = verdict.kind === 'crashed' && verdict.traceHash === '' && isLocalLanguage(language);
+  return isTrouble ? { ...verdict, kind: 'rejected', reason: 'syntax', message: verdict.error } : verdict;
 }
 
 async function viewerLines(verdict: Verdict, { path, language }: WorkingFolder, source: string): Promise<string[]> {

@@ -1,13 +1,14 @@
 /** Java and Rust, through the command itself. */
 import { spawnSync } from 'node:child_process';
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { folderKatas } from '#content/catalogue.ts';
 import { awkward, awkwardSuite } from '#content/families/folder/testing/awkward.ts';
 import { type LocalLanguage, localLanguages, localTraits } from '#contract/language/local-languages.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import { stepsPassed } from '#contract/verdict/steps.ts';
-import { verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { root } from '#ops/build/root.ts';
 import { copySolution, edit, run, scratchFolder, startedFolder } from './testing/commands.ts';
 
@@ -21,15 +22,15 @@ async function verdictIn(folder: string, ...args: string[]) {
 
 type Edit = [part: string, replacement: string];
 
-/** Each bug, and the text on the line that its verdict must name. */
-const mutants: Record<LocalLanguage, Record<string, [Edit, rule: string, culprit: string]>> = {
+/** Each bug, and the call that its verdict must name. In no language does an omission or a mere reply get a line. */
+const mutants: Record<LocalLanguage, Record<string, [Edit, call: RegExp]>> = {
   java: {
-    'quorum-register': [['      env.save(copy);\n', ''], 'linearizable', 'env.reply('],
-    'lease-lock': [['env.save(++token);', 'token++;'], 'tokens-rise', 'env.reply('],
+    'quorum-register': [['+ 1) > env.peers()', '+ 1) >= env.peers()'], /env\.(send|reply)\(/],
+    'map-reduce': [['counts.merge(word, 1L, Long::sum)', 'counts.put(word, 1L)'], /env\.mapped\(/],
   },
   rust: {
-    'quorum-register': [['self.env.save(&self.copy);', ''], 'linearizable', 'env.reply('],
-    'lease-lock': [['self.env.save(&self.token);', ''], 'tokens-rise', 'env.reply('],
+    'quorum-register': [['+ 1) > self.env.peers()', '+ 1) >= self.env.peers()'], /env\.(send|reply)\(/],
+    'map-reduce': [['.or_default() += 1', '.or_default() = 1'], /env\.mapped\(/],
   },
 };
 
@@ -43,6 +44,8 @@ const slips: Record<LocalLanguage, [name: string, code: string, error: RegExp][]
       /Cannot send or save this java.lang.StringBuilder/,
     ],
     ['a second reply', 'env.reply(request, null); env.reply(request, null);', /already|twice|second/],
+    ['a failed assertion', 'assert request < 0;', /AssertionError/],
+    ['an enum that cannot load', 'enum Odd { A; final int size = 1 / ordinal(); }', /ArithmeticException/],
     ['endless recursion', 'read(request);', /StackOverflowError/],
     ['an endless loop', 'while (request > 0) {}', /did not finish `read` within 10 s/],
     [
@@ -58,7 +61,7 @@ const slips: Record<LocalLanguage, [name: string, code: string, error: RegExp][]
     [
       'shared state',
       'class Shared { static long count; } env.send(env.id(), new Query(--Shared.count));',
-      /nodes share state/,
+      /seem to share state/,
     ],
     ['the real clock', 'env.send(env.id(), new Query(-System.nanoTime()));', /not deterministic/],
   ],
@@ -75,7 +78,7 @@ const slips: Record<LocalLanguage, [name: string, code: string, error: RegExp][]
     [
       'shared state',
       'static mut COUNT: i64 = 0; self.env.send(self.env.id(), Message::Query { request: unsafe { COUNT -= 1; COUNT } });',
-      /nodes share state/,
+      /seem to share state/,
     ],
   ],
 };
@@ -99,6 +102,18 @@ describe.each(localLanguages)('a working folder in @%s', (language) => {
     expect((await run(folder.path, ['grade'])).stdout).toMatch(/not answered in time[^]*: all arrived\n/);
   });
 
+  test('an older file that is moved into place is built anew, in the folder’s own directory', timeout, async () => {
+    using folder = await startedFolder('quorum-register', language);
+    const file = copySolution('quorum-register', language, folder.path);
+    const grade = () =>
+      run(folder.path, ['grade', '--schedules', '1'], { CARGO_TARGET_DIR: join(folder.path, 'shared') });
+    expect((await grade()).stdout).toMatch(/^● Passed/);
+    writeFileSync(file, 'no program');
+    utimesSync(file, 0, 0);
+    for (const { stdout } of [await grade(), await grade()]) expect(stdout).toMatch(/^○ Not judged at line 1/);
+    expect(existsSync(join(folder.path, 'shared'))).toBe(false);
+  });
+
   test('a missing compiler gets one sentence', async () => {
     using folder = await startedFolder('quorum-register', language);
     const { code, stderr } = await run(folder.path, ['grade'], { PATH: folder.path });
@@ -118,15 +133,21 @@ describe.each(localLanguages)('a working folder in @%s', (language) => {
   test.each(Object.entries(mutants[language]))(
     'a solution of %s passes, and its mutant fails at its line @full',
     timeout,
-    async (kata, [[part, replacement], rule, culprit]) => {
+    async (kata, [[part, replacement], call]) => {
       using folder = await startedFolder(kata, language);
       const file = copySolution(kata, language, folder.path);
       expect((await verdictIn(folder.path)).kind).toBe('passed');
       edit(file, part, replacement);
-      const { line = 0 } = violationsOf(await verdictIn(folder.path)).find(({ invariant }) => invariant === rule)!;
-      expect(readFileSync(file, 'utf8').split('\n')[line - 1]).toContain(culprit);
+      const { line, cause } = leadOf(await verdictIn(folder.path))!;
+      expect(readFileSync(file, 'utf8').split('\n')[(cause?.line ?? line ?? 0) - 1]).toMatch(call);
     },
   );
+
+  test('a solution that reads wrong clocks passes @full', timeout, async () => {
+    using folder = await startedFolder('lease-lock', language);
+    copySolution('lease-lock', language, folder.path);
+    expect((await verdictIn(folder.path)).kind).toBe('passed');
+  });
 
   test.each(slips[language])('the verdict names %s, with its line @full', timeout, async (_, code, error) => {
     using folder = await startedFolder('quorum-register', language);
@@ -157,8 +178,14 @@ test('Java keeps one order for a HashSet of plain objects, and reads a file save
   expect((await verdictIn(folder.path, '--schedules', '60')).kind).toBe('passed');
 });
 
-/** Between them, their contracts have groups, outputs, a disk and several types of reply. */
-const linted = ['quorum-register', 'lease-lock'];
+test('the lesson says that Node.java may have no package @java @full', async () => {
+  using folder = await startedFolder('quorum-register', 'java');
+  edit(join(folder.path, 'Node.java'), 'import dojo.Env;', 'package register; import dojo.Env;');
+  expect((await run(folder.path, ['grade'])).stdout).toContain('needs a class Node in no package');
+});
+
+/** Between them, their contracts have groups, outputs, a disk and JSON. */
+const linted = ['quorum-register', 'map-reduce'];
 const quiet = { status: 0, stdout: '', stderr: '' };
 const inFolder = (cwd: string, program: string, ...args: string[]) =>
   spawnSync(program, args, { cwd, encoding: 'utf8' });
@@ -178,13 +205,15 @@ test('Java’s driver and solutions pass Checkstyle with Google’s rules @java 
   expect(stdout).toBe('Starting audit...\nAudit done.\n');
 });
 
-test.each(linted)('Clippy finds nothing in the driver, or for %s @rust', timeout, async (kata) => {
+test.for(linted)('Clippy finds nothing in the driver, or for %s @rust', timeout, async (kata, { skip }) => {
+  skip(inFolder(root, 'cargo', 'clippy', '--version').status !== 0, 'It needs Clippy.');
   using folder = await startedFolder(kata, 'rust');
   copySolution(kata, 'rust', folder.path);
   expect(inFolder(folder.path, 'cargo', 'clippy', '--quiet', '--workspace')).toMatchObject(quiet);
 });
 
-test('rustfmt leaves the driver and the solutions as they are @rust', () => {
+test('rustfmt leaves the driver and the solutions as they are @rust', ({ skip }) => {
+  skip(inFolder(root, 'rustfmt', '--version').status !== 0, 'It needs rustfmt.');
   const home = 'content/families/folder/rust';
   const files = globSync([`${home}/**/*.rs`, 'ops/commands/working-folder/testing/solutions/*/*.rs'], { cwd: root });
   expect(inFolder(root, 'rustfmt', '--check', '--edition', '2021', '--config-path', home, ...files)).toMatchObject(

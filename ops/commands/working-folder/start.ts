@@ -3,8 +3,10 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { judgedKatas } from '#content/catalogue.ts';
 import { parseDescription } from '#content/folder-files/parse-folder.ts';
+import { readFolder } from '#content/folder-files/read-folder.ts';
 import { isReservedSlug, laterKatas, qualifiedName } from '#content/reserved-slugs.ts';
 import { slugSchema } from '#contract/api/submissions.ts';
+import { commandLine } from '#contract/command/command-line.ts';
 import { isOwnKata } from '#contract/folder/own-slug.ts';
 import {
   isLocalLanguage,
@@ -15,13 +17,14 @@ import {
 import { withOr } from '#contract/text/lists.ts';
 import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import { exitCodes, UsageError } from '../grade/exit-code.ts';
-import { namesFolder, namesIn, openFolder } from '../grade/kata-folder.ts';
+import { namesFolder, namesIn } from '../grade/kata-folder.ts';
 import { shown, shownTitle } from '../grade/paint.ts';
 import { whyUnreadable } from '../grade/read-source.ts';
 import { giveUp, type Terminal } from '../submit/terminal.ts';
 import { fetchHandout } from './fetch-handout.ts';
 import { asJson, type Handout, handoutFiles, taskFile } from './handout.ts';
-import { readHandout } from './local-kata.ts';
+import { readHandout } from './read-handout.ts';
+import { readingFolder } from './read-worded.ts';
 import { commandIn, findWorkingFolder, type Settings, settingsFile, solutionFile } from './working-folder.ts';
 
 export interface StartRequest {
@@ -65,9 +68,8 @@ function readLanguage(typed: string): TerminalLanguage {
 }
 
 function authorsHandout(folder: string, language: TerminalLanguage): Handout {
-  const opened = openFolder(folder, parseDescription);
-  if (opened.kind === 'problems') throw new UsageError(`Cannot start ${folder}. ${opened.problems.join(' ')}`);
-  return readHandout({ kata: opened.kata.slug, folder, language });
+  const { slug } = readingFolder(() => parseDescription(readFolder(folder)));
+  return readHandout({ kata: slug, folder, language });
 }
 
 /** A name means what it would mean to `submit`. */
@@ -99,7 +101,7 @@ const isPicturePath = (path: string): boolean =>
 function write(folder: string, texts: Record<string, string>, pictures: Handout['pictures']): void {
   if (namesIn(folder).some((name) => !name.startsWith('.')))
     throw new UsageError(
-      `Nothing was written, because ${folder} is not empty. To start afresh, name a new folder after the kata.`,
+      `Nothing was written, because ${folder} is not empty. Name a new one: ${commandLine('kata', 'start KATA FOLDER')}`,
     );
   const files = [...Object.entries(texts), ...[...pictures].filter(([path]) => isPicturePath(path))];
   try {

@@ -196,7 +196,7 @@ function bindingFile(description: Description): string {
 
 function starter(description: Description): string {
   const methods = operationsOf(description, 'java').map((operation) => {
-    const advice = operation.reply && 'Call env.reply(request, …), now or later.';
+    const advice = operation.reply && 'Use env.reply(request, …).';
     const doc = terms.sentences(operationDoc(description, operation), advice);
     return member(doc, '@Override', `public ${declared(operation)} {}`);
   });

@@ -35,7 +35,8 @@ function replyTypes(description: Description): string[] {
   const orNull = replies.some((one) => one.orNull || one.scalar === 'null');
   const kinds = new Set(values.map((one) => rustType({ ...one, orNull: false })));
   if (kinds.size === 1) return [rustType({ ...values[0]!, orNull })];
-  return [...new Set((values.some((one) => one.orNull) ? values : replies).map(rustType))];
+  const types = new Set((values.some((one) => one.orNull) ? values : replies).map(rustType));
+  return [...types, ...(values.length < replies.length ? ['()'] : [])];
 }
 
 const comment = (mark: string, text: string, width: number): string[] =>
@@ -76,7 +77,7 @@ const aboutRust = (description: Description): string[] => [
   ...(countsBytes(description)
     ? ['For a budget, a struct or a variant is a JSON object. A member "type" names the variant.']
     : []),
-  'To debug, use `println!`. A counterexample shows what its events printed.',
+  'To debug, use `println!` or `dbg!`. A counterexample shows what its events printed.',
 ];
 
 function envMembers(description: Description): string[] {
@@ -205,7 +206,7 @@ function binding(description: Description): string {
   return textOf(
     spaced(
       '//! Tells the driver about this kata. Your code belongs in solution.rs.',
-      ['#[macro_use]', 'extern crate dojo;'],
+      ['#[allow(unused_imports)]', '#[macro_use]', 'extern crate dojo;'],
       ['mod kata;', 'mod solution;'],
       ['use dojo::{Data, Json};', 'use kata::{Env, Kata};', 'use solution::Node;'],
       body('fn main()', `dojo::serve("${description.slug}", |life| Kata::new(Env(life)), invoke)`),
@@ -217,7 +218,7 @@ function binding(description: Description): string {
 
 function starter(description: Description): string {
   const methods = operationsOf(description, 'rust').map((operation) => {
-    const advice = operation.reply && 'Call self.env.reply(request, …), now or later.';
+    const advice = operation.reply && 'Use self.env.reply(request, …).';
     const lines = operationHead(operation, ' {}');
     const whole = lines.length > 1 ? [...lines.slice(0, -1), ') {', '}'] : lines;
     return member(terms.sentences(operationDoc(description, operation), advice), whole);

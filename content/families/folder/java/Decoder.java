@@ -26,13 +26,9 @@ final class Decoder {
     } else if (raw.isArray()) {
       return decodeArray((List<?>) json, raw.getComponentType());
     } else if (Map.class.isAssignableFrom(raw)) {
-      return decodeMap(json, type);
-    } else if (json instanceof List<?> items) {
-      Collection<Object> all = Types.newCollection(raw);
-      for (Object item : items) {
-        all.add(decode(item, Types.argument(type, 0)));
-      }
-      return all;
+      return decodeMap(json, raw, type);
+    } else if (Collection.class.isAssignableFrom(raw)) {
+      return decodeCollection(json, raw, Types.argument(type, 0));
     }
     return scalar(json, raw);
   }
@@ -99,8 +95,25 @@ final class Decoder {
     return array;
   }
 
-  private static Object decodeMap(Object json, Type type) throws ReflectiveOperationException {
-    Map<Object, Object> map = Types.newMap(Types.raw(type));
+  private static Object decodeCollection(Object json, Class<?> kind, Type itemType)
+      throws ReflectiveOperationException {
+    if (json instanceof Map<?, ?> named) {
+      String name = (String) named.keySet().iterator().next();
+      return decodeCollection(named.get(name), Class.forName(name), itemType);
+    }
+    Collection<Object> all = Types.newCollection(kind);
+    for (Object item : (List<?>) json) {
+      all.add(decode(item, itemType));
+    }
+    return all;
+  }
+
+  private static Object decodeMap(Object json, Class<?> kind, Type type)
+      throws ReflectiveOperationException {
+    if (json instanceof List<?> named && !named.isEmpty() && named.get(0) instanceof String name) {
+      return decodeMap(named.get(1), Class.forName(name), type);
+    }
+    Map<Object, Object> map = Types.newMap(kind);
     Type keyType = Types.argument(type, 0);
     Type valueType = Types.argument(type, 1);
     if (json instanceof Map<?, ?> members) {

@@ -24,8 +24,8 @@ final class Encoder {
   private static final List<Class<?>> SCALARS =
       List.of(Long.class, Integer.class, Double.class, Float.class, Short.class, Byte.class);
 
-  /** What a value of an open type may be, apart from those that JSON tells apart by itself. */
-  private static final List<Class<?>> CONTAINERS =
+  /** The kinds of container besides lists. The first that fits a value counts. */
+  private static final List<Class<?>> KINDS =
       List.of(SortedSet.class, Set.class, Queue.class, SortedMap.class, Map.class, Optional.class);
 
   private final boolean isForJudge;
@@ -71,13 +71,7 @@ final class Encoder {
       members.put(Types.TAG, tag(value, value));
       return members;
     }
-    Class<?> kind = value instanceof Collection ? List.class : value.getClass();
-    for (Class<?> container : CONTAINERS) {
-      if (container.isInstance(value) && !(value instanceof List)) {
-        kind = container;
-        break;
-      }
-    }
+    Class<?> kind = kind(value);
     Object json = withoutTag(value, kind);
     if (kind == List.class) {
       return json;
@@ -124,8 +118,13 @@ final class Encoder {
     return members;
   }
 
-  private List<Object> encodeCollection(Collection<?> items, Type type) {
-    if (!isForJudge && (items instanceof PriorityQueue || !arrivesAlike(items, type))) {
+  /** It names its kind if the declared type would bring another, as Set would for a TreeSet. */
+  private Object encodeCollection(Collection<?> items, Type type) {
+    Object usual = Types.newCollection(Types.raw(type));
+    boolean hasComparator =
+        items instanceof PriorityQueue
+            || items instanceof SortedSet<?> sorted && sorted.comparator() != null;
+    if (!isForJudge && (usual == null || hasComparator)) {
       throw refusal(items.getClass().getName(), "Put its items into a List");
     }
     List<Object> encoded = new ArrayList<>(items.size());
@@ -135,12 +134,17 @@ final class Encoder {
     if (items instanceof Set && isShuffled(items)) {
       encoded.sort(Comparator.comparing(Json::write));
     }
-    return encoded;
+    Class<?> kind = kind(items);
+    boolean isUsual = isForJudge || kind == List.class || kind.isInstance(usual);
+    return isUsual ? encoded : Map.of(kind.getName(), encoded);
   }
 
+  /** The same for a map, whose kind comes first in a list. */
   private Object encodeMap(Map<?, ?> map, Type type) {
-    if (!isForJudge && !arrivesAlike(map, type)) {
-      throw refusal(map.getClass().getName(), "Declare it as a Map");
+    Object usual = Types.newMap(Types.raw(type));
+    boolean hasComparator = map instanceof SortedMap<?, ?> sorted && sorted.comparator() != null;
+    if (!isForJudge && (usual == null || hasComparator)) {
+      throw refusal(map.getClass().getName(), "Declare it as a Map, and give it no comparator");
     }
     Type keyType = Types.argument(type, 0);
     List<List<Object>> pairs = new ArrayList<>(map.size());
@@ -153,19 +157,20 @@ final class Encoder {
     }
     Map<Object, Object> members = new LinkedHashMap<>();
     pairs.forEach(pair -> members.put(pair.get(0), pair.get(1)));
-    return isForJudge || Types.isName(keyType) && !members.containsKey(null) ? members : pairs;
+    if (isForJudge) {
+      return members;
+    }
+    Object encoded = Types.isName(keyType) && !members.containsKey(null) ? members : pairs;
+    return kind(map).isInstance(usual) ? encoded : List.of(kind(map).getName(), encoded);
   }
 
-  /** A comparator cannot travel, and the decoder knows only the usual collections. */
-  private static boolean arrivesAlike(Object container, Type type) {
-    Class<?> raw = Types.raw(type);
-    Object copy = container instanceof Map ? Types.newMap(raw) : Types.newCollection(raw);
-    if (copy instanceof SortedMap) {
-      return ((SortedMap<?, ?>) container).comparator() == null;
+  private static Class<?> kind(Object value) {
+    for (Class<?> kind : KINDS) {
+      if (kind.isInstance(value) && !(value instanceof List)) {
+        return kind;
+      }
     }
-    return copy instanceof SortedSet
-        ? ((SortedSet<?>) container).comparator() == null
-        : copy != null;
+    return value instanceof Collection ? List.class : value.getClass();
   }
 
   /** Set.of, Map.copyOf and their like have another order in each process. */

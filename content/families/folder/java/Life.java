@@ -13,6 +13,7 @@ final class Life {
   private final Wire wire;
   private final boolean isWatched;
   private final Map<Long, Runnable> timers = new HashMap<>();
+  private final StringBuilder unfinishedLine = new StringBuilder();
   private Kata<Object> node;
   private Map<?, ?> constants;
   private double clockMs;
@@ -115,8 +116,21 @@ final class Life {
   }
 
   void print(String text) {
-    if (isWatched) {
-      wire.tell("print", text);
+    if (!isWatched) {
+      return;
+    }
+    int end = text.lastIndexOf('\n');
+    if (end >= 0) {
+      wire.tell("print", unfinishedLine + text.substring(0, end));
+      unfinishedLine.setLength(0);
+    }
+    unfinishedLine.append(text, end + 1, text.length());
+  }
+
+  /** The judge takes only whole lines, so an event's end also ends its last. */
+  void endOutput() {
+    if (unfinishedLine.length() > 0) {
+      print("\n");
     }
   }
 
@@ -133,11 +147,15 @@ final class Life {
     }
   }
 
-  /** A package cannot name a class that has none, so this finds Node by reflection. */
   @SuppressWarnings("unchecked")
   private Kata<Object> newNode() throws ReflectiveOperationException {
+    return (Kata<Object>) findConstructor().newInstance(new Env<>(this));
+  }
+
+  /** A package cannot name a class that has none, so this finds Node by reflection. */
+  static Constructor<?> findConstructor() throws ClassNotFoundException, NoSuchMethodException {
     Constructor<?> constructor = Class.forName("Node").getDeclaredConstructor(Env.class);
     constructor.setAccessible(true);
-    return (Kata<Object>) constructor.newInstance(new Env<>(this));
+    return constructor;
   }
 }

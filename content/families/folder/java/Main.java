@@ -18,14 +18,17 @@ public final class Main {
   private final Map<Object, Life> lives = new HashMap<>();
   private Life running;
 
+  /** Set if the learner's classes did not load. Every event then fails with it. */
+  private Throwable unloadable;
+
   private Main() {}
 
   /** Must start in the folder that holds the compiled classes. */
-  public static void main(String[] arguments) throws ClassNotFoundException {
+  public static void main(String[] arguments) {
     Main driver = new Main();
     reportLineAtExit();
     driver.captureOutput();
-    Types.tagClassesIn(new File("."));
+    driver.loadClasses();
     while (true) {
       driver.handle(driver.wire.read());
     }
@@ -37,6 +40,17 @@ public final class Main {
         .filter(frame -> "Node.java".equals(frame.getFileName()) && frame.getLineNumber() > 0)
         .map(StackTraceElement::getLineNumber)
         .findFirst();
+  }
+
+  private void loadClasses() {
+    try {
+      Types.tagClassesIn(new File("."));
+      Life.findConstructor();
+    } catch (ClassNotFoundException | NoSuchMethodException missing) {
+      unloadable = new Error("Node.java needs a class Node in no package, which takes an Env");
+    } catch (LinkageError thrown) {
+      unloadable = thrown;
+    }
   }
 
   private void handle(List<?> frame) {
@@ -54,9 +68,14 @@ public final class Main {
   private void runEvent(List<?> frame) {
     running = lives.get(frame.get(1));
     try {
+      if (unloadable != null) {
+        throw unloadable;
+      }
       running.handle(frame);
+      running.endOutput();
       wire.tell("done");
     } catch (Throwable thrown) {
+      running.endOutput();
       Throwable cause = thrown;
       while (isWrapper(cause) && cause.getCause() != null) {
         cause = cause.getCause();

@@ -66,7 +66,8 @@ final class Types {
         byName.computeIfAbsent(type.getSimpleName(), name -> new ArrayList<>()).add(type);
       }
       for (Object constant : type.isEnum() ? type.getEnumConstants() : new Object[0]) {
-        byName.computeIfAbsent(((Enum<?>) constant).name(), name -> new ArrayList<>()).add(constant);
+        String ownName = ((Enum<?>) constant).name();
+        byName.computeIfAbsent(ownName, name -> new ArrayList<>()).add(constant);
       }
     }
     for (Map.Entry<String, List<Object>> alike : byName.entrySet()) {

@@ -8,8 +8,8 @@ import { root } from '#ops/build/root.ts';
 import type { Environment } from '../../submit/read-site.ts';
 import { startKata, type StartRequest } from '../start.ts';
 
-/** Its path has a space and a colon, which a shell and a class path would misread. */
-export const scratchFolder = () => mkdtempDisposableSync(join(tmpdir(), 'working: folder '));
+/** Its path has a space and a quotation mark, which a shell would misread. */
+export const scratchFolder = () => mkdtempDisposableSync(join(tmpdir(), "learner's folder "));
 
 export async function start(request: StartRequest, env: Environment = {}): Promise<{ code: number; said: string }> {
   const lines: string[] = [];

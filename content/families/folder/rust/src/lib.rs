@@ -14,17 +14,41 @@ pub use wire::print;
 
 use std::collections::BTreeMap;
 
-/// Prints a line, which a counterexample shows with its event.
+// These replace the standard library's, so that a counterexample can show what each event printed.
+
 #[macro_export]
-macro_rules! println {
-    () => { $crate::print(format_args!("")) };
+macro_rules! print {
     ($($argument:tt)*) => { $crate::print(format_args!($($argument)*)) };
 }
 
-/// The same as `println!`.
+#[macro_export]
+macro_rules! println {
+    () => { $crate::print!("\n") };
+    ($($argument:tt)*) => { $crate::print!("{}\n", format_args!($($argument)*)) };
+}
+
+#[macro_export]
+macro_rules! eprint {
+    ($($argument:tt)*) => { $crate::print!($($argument)*) };
+}
+
 #[macro_export]
 macro_rules! eprintln {
     ($($argument:tt)*) => { $crate::println!($($argument)*) };
+}
+
+#[macro_export]
+macro_rules! dbg {
+    () => { $crate::println!("[line {}]", line!()) };
+    ($value:expr $(,)?) => {
+        match $value {
+            value => {
+                $crate::println!("[line {}] {} = {:?}", line!(), stringify!($value), &value);
+                value
+            }
+        }
+    };
+    ($($value:expr),+ $(,)?) => { ($($crate::dbg!($value),)+) };
 }
 
 /// Answers the judge until it closes the input. `invoke` calls a node's method by its name in kata.json.
@@ -41,7 +65,7 @@ pub fn serve<N>(slug: &str, create: fn(Life<N>) -> N, invoke: fn(&mut N, &str, &
                 wire::tell("done", []);
             }
             "end" => {
-                // A crash is no orderly exit, so whatever a `Drop` tells the judge is lost.
+                // A crash is no orderly exit, so the judge hears nothing of a `Drop`.
                 let (life, node) = lives.remove(&number).unwrap();
                 wire::unheard(|| failure::catch(|| (life.end(), drop(node))).is_ok());
             }
@@ -58,6 +82,7 @@ pub fn serve<N>(slug: &str, create: fn(Life<N>) -> N, invoke: fn(&mut N, &str, &
                         None => *node = Some(create(life.with_constants(&given.list()[0]))),
                     }
                 });
+                wire::end_output();
                 match outcome {
                     Ok(()) => wire::tell("done", []),
                     Err(details) => wire::tell("failed", details),

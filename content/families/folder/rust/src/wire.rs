@@ -13,6 +13,7 @@ const UNSENT_BYTES_MAX: usize = 32_768;
 thread_local! {
     static OUTPUT: File = take_standard_output();
     static UNSENT: RefCell<String> = const { RefCell::new(String::new()) };
+    static UNFINISHED_LINE: Cell<String> = const { Cell::new(String::new()) };
     static IS_HEARD: Cell<bool> = const { Cell::new(true) };
     /// Only a watched life can appear in a verdict, so no other reports its lines or output.
     pub static IS_WATCHED: Cell<bool> = const { Cell::new(false) };
@@ -22,7 +23,7 @@ extern "C" {
     fn dup2(from: i32, to: i32) -> i32;
 }
 
-/// Whatever else writes to standard output reaches standard error from here on.
+/// Any other write to standard output reaches standard error from here on.
 fn take_standard_output() -> File {
     let output = stdout().as_fd().try_clone_to_owned().expect("standard output is open");
     // SAFETY: both descriptors are open, and stay so.
@@ -55,6 +56,7 @@ pub fn ask(name: &str, values: impl IntoIterator<Item = Json>) -> Json {
 pub fn unheard<T>(action: impl FnOnce() -> T) -> T {
     IS_HEARD.set(false);
     let result = action();
+    end_output();
     IS_HEARD.set(true);
     result
 }
@@ -72,10 +74,24 @@ pub fn read() -> Vec<Json> {
     }
 }
 
-/// What `println!` calls.
-pub fn print(line: Arguments) {
-    if IS_WATCHED.get() {
-        tell("print", [Json::Text(format!("{line}\n"))]);
+/// What `print!` calls.
+pub fn print(text: Arguments) {
+    if !IS_WATCHED.get() {
+        return;
+    }
+    let mut lines = UNFINISHED_LINE.take() + &text.to_string();
+    if let Some(end) = lines.rfind('\n') {
+        tell("print", [Json::Text(lines[..end].into())]);
+        lines.drain(..=end);
+    }
+    UNFINISHED_LINE.set(lines);
+}
+
+/// The judge takes only whole lines, so an event's end also ends its last.
+pub fn end_output() {
+    let line = UNFINISHED_LINE.take();
+    if !line.is_empty() {
+        tell("print", [Json::Text(line)]);
     }
 }
 

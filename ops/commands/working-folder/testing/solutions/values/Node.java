@@ -2,6 +2,7 @@ import dojo.Env;
 import dojo.Kata;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
@@ -29,7 +30,7 @@ public class Node implements Kata<Object> {
 
   record Tables(Map<Long, Set<String>> byId, SortedMap<Phase, Key> sorted, Map<Key, Long> byKey) {}
 
-  record Rows(long[][] grid, Deque<Integer> queue) {}
+  record Rows(long[][] grid, Deque<Integer> queue, Collection<Long> votes, Map<Long, Key> log) {}
 
   interface Other {
     record Key(String clash) {}
@@ -59,9 +60,14 @@ public class Node implements Kata<Object> {
 
   Node(Env<Object> env) {
     this.env = env;
-    env.save(new Rows(new long[][] {{1, 2}, {}}, new ArrayDeque<>(List.of(4, 5))));
+    Deque<Integer> queue = new ArrayDeque<>(List.of(4, 5));
+    Map<Long, Key> log = new TreeMap<>(Map.of(5L, KEY));
+    env.save(new Rows(new long[][] {{1, 2}, {}}, queue, new TreeSet<>(Set.of(9L)), log));
     Rows rows = env.load(Rows.class).orElseThrow();
     expect(Arrays.deepToString(rows.grid) + rows.queue, "[[1, 2], []][4, 5]");
+    rows.votes.addAll(List.of(9L, 1L));
+    rows.log.put(2L, KEY);
+    expect(rows.votes + " " + rows.log.keySet(), "[1, 9] [2, 5]");
     env.send(env.id(), VALUES);
   }
 
@@ -74,7 +80,7 @@ public class Node implements Kata<Object> {
   @Override
   public void receive(long from, Object message) {
     expect(message, VALUES);
-    System.out.println("all arrived");
+    System.out.printf("%s %s", "all", "arrived");
   }
 
   private static void expect(Object found, Object expected) {

@@ -62,6 +62,8 @@ impl Kata for Node {
 
     fn receive(&mut self, _: i64, message: Message) {
         assert_eq!(message, values());
-        println!("all arrived");
+        let word = dbg!("arrived");
+        print!("all ");
+        println!("{word}");
     }
 }
