@@ -1,9 +1,8 @@
 /** Says why a program behind one of our drivers could not be judged. Its learner has never seen a frame. */
 import { type LocalLanguage, localTraits } from '#contract/language/local-languages.ts';
 import { grouped } from '#contract/text/counted.ts';
-import { linesMax, type Timeouts, type Trouble } from './protocol.ts';
+import { frameIn, linesMax, type Timeouts, type Trouble } from './protocol.ts';
 import type { Found } from './steadiness.ts';
-import { frameIn } from './thread/wire.ts';
 import { contrast, troubleText } from './trouble-text.ts';
 
 export function driverTroubleText(found: Found, timeouts: Timeouts, language: LocalLanguage): string {

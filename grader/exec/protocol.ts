@@ -2,12 +2,23 @@
  * The program protocol as JSON lines (docs/reference/protocol.md): its version, its limits, and how a program can break
  * it. Raise the version if a change would break a program that works today.
  */
+import type { Frame } from '#contract/judge/program-protocol.ts';
 import { minuteMs } from '#contract/time-units.ts';
 
 export const protocolVersion = 1;
 
 /** The judge's first line, which the program must equal with its own. */
 export const helloOf = (kata: string): string => JSON.stringify(['hello', protocolVersion, kata]);
+
+/** Undefined unless the line is a JSON array. */
+export function frameIn(line: string): Frame | undefined {
+  try {
+    const value = JSON.parse(line) as unknown;
+    return Array.isArray(value) ? (value as Frame) : undefined;
+  } catch {
+    return undefined;
+  }
+}
 
 /** The calls that wait for an `answer`. */
 export const questions: readonly unknown[] = ['random', 'ask', 'draws', 'hash'];

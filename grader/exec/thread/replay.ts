@@ -1,9 +1,9 @@
 /** Plays the transcript to a new process of the program's, without the suite. */
-import { questions, Troubled } from '../protocol.ts';
+import { frameIn, questions, Troubled } from '../protocol.ts';
 import type { Difference, LifeIndex } from '../tasks.ts';
 import type { Line, Transcript } from './transcript.ts';
 import { endOf } from './transport.ts';
-import { frameIn, type Wire } from './wire.ts';
+import type { Wire } from './wire.ts';
 
 /**
  * The judge's lines are all known, so many go in one write. This many UTF-16 units fit into any empty pipe, so that the

@@ -1,9 +1,9 @@
 /** The transport to a program that speaks JSON lines. One process hosts all lives, and each event names its own. */
 import type { Collapse, Frame, Listener, Transport, Value } from '#contract/judge/program-protocol.ts';
 import { unknownCall } from '#grader/facade/life.ts';
-import { linesMax, questions, Troubled } from '../protocol.ts';
+import { frameIn, linesMax, questions, Troubled } from '../protocol.ts';
 import type { Transcript } from './transcript.ts';
-import { frameIn, type Wire } from './wire.ts';
+import type { Wire } from './wire.ts';
 
 export interface LineTransport extends Transport {
   /** Throws what made it collapse, or if the program has written more than the judge asked for. */

@@ -2,9 +2,8 @@
 import { readSync, writeSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import { isDeepStrictEqual } from 'node:util';
-import type { Frame } from '#contract/judge/program-protocol.ts';
 import { cells, type Link, states, wakeUp } from '../link.ts';
-import { lineUnitsMax, type Stop, Troubled } from '../protocol.ts';
+import { frameIn, lineUnitsMax, type Stop, Troubled } from '../protocol.ts';
 
 export class Wire {
   readonly #link: Link;
@@ -92,15 +91,5 @@ export class Wire {
 
   #stopped(kind: Stop['kind']): Troubled {
     return new Troubled({ kind, event: this.#event, last: this.#last, partial: this.#text });
-  }
-}
-
-/** Undefined unless the line is a JSON array. */
-export function frameIn(line: string): Frame | undefined {
-  try {
-    const value = JSON.parse(line) as unknown;
-    return Array.isArray(value) ? (value as Frame) : undefined;
-  } catch {
-    return undefined;
   }
 }

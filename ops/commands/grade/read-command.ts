@@ -11,7 +11,7 @@ import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import { type GradeRequest, seedSchema } from '#contract/judge/request.ts';
 import { findLanguageOfFile, languageTraits, languages } from '#contract/language/languages.ts';
 import { isLocalLanguage, languageName, type LocalLanguage } from '#contract/language/local-languages.ts';
-import { commandIn, findWorkingFolder, settingsFile, type WorkingFolder } from '../working-folder/working-folder.ts';
+import { commandIn, findWorkingFolder, settingsFile, type WorkingFolder } from './working-folder.ts';
 import { UsageError } from './exit-code.ts';
 import { namesFolder, openFolder } from './kata-folder.ts';
 import { chooseReplay, parseSaved, type Saved } from './read-replay.ts';

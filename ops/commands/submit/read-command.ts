@@ -10,7 +10,7 @@ import { isLocalLanguage, languageName } from '#contract/language/local-language
 import { byteLength } from '#contract/text/codec.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { readFile, unknownLanguage } from '../grade/read-command.ts';
-import { findWorkingFolder, type WorkingFolder } from '../working-folder/working-folder.ts';
+import { findWorkingFolder, type WorkingFolder } from '../grade/working-folder.ts';
 import { type Environment, readSite, refuseTokenAmong } from './read-site.ts';
 
 export interface Command {

@@ -9,7 +9,7 @@ import { printable } from '#contract/text/sanitise.ts';
 import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import { UsageError } from '../grade/exit-code.ts';
 import { readFile } from '../grade/read-command.ts';
-import { sourceFiles, stateFolder, type WorkingFolder } from './working-folder.ts';
+import { sourceFiles, stateFolder, type WorkingFolder } from '../grade/working-folder.ts';
 
 export interface CompileError {
   /** The first error. Its line is set only if it lies in the learner's file. */

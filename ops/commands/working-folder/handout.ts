@@ -11,7 +11,7 @@ import { sandboxGlobals, sandboxLibraries } from '#contract/language/sandbox-glo
 import { goVersion } from '#grader/sandbox/go/toolchain/hooks.ts';
 import { root } from '#ops/build/root.ts';
 import { UsageError } from '../grade/exit-code.ts';
-import { solutionFile, stateFolder, verdictFile } from './working-folder.ts';
+import { solutionFile, stateFolder, verdictFile } from '../grade/working-folder.ts';
 
 export type Code =
   | { language: Language; contract: string; starter: string }

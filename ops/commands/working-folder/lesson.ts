@@ -7,7 +7,7 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { readSource } from '../grade/read-source.ts';
 import { type LessonOptions, lessonText, passedSteps } from './lesson-text.ts';
 import { readWorded } from './read-worded.ts';
-import { commandIn, stateFolder, verdictFile, type WorkingFolder } from './working-folder.ts';
+import { commandIn, stateFolder, verdictFile, type WorkingFolder } from '../grade/working-folder.ts';
 
 /** A file that cannot be read or written costs only what it would have added. */
 export async function tellLesson(

@@ -13,7 +13,7 @@ import type { TerminalLanguage } from '#contract/language/local-languages.ts';
 import { root } from '#ops/build/root.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { orProblems } from '../grade/kata-folder.ts';
-import type { WorkingFolder } from './working-folder.ts';
+import type { WorkingFolder } from '../grade/working-folder.ts';
 
 /** A kata that we ship, or an author's folder. */
 export type Named = Pick<WorkingFolder, 'kata' | 'folder' | 'language'>;

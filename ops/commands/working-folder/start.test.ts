@@ -17,7 +17,7 @@ import { serve } from '#ops/server/front/testing/serve.ts';
 import { readCommand } from '../grade/read-command.ts';
 import { readCommand as readSubmission } from '../submit/read-command.ts';
 import { run, scratchFolder, start, startedFolder } from './testing/commands.ts';
-import { solutionFile } from './working-folder.ts';
+import { solutionFile } from '../grade/working-folder.ts';
 
 const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
 const token = `qdojo_${'ab'.repeat(32)}`;

@@ -25,7 +25,7 @@ import { fetchHandout } from './fetch-handout.ts';
 import { asJson, type Handout, handoutFiles, taskFile } from './handout.ts';
 import { readHandout } from './read-handout.ts';
 import { readingFolder } from './read-worded.ts';
-import { commandIn, findWorkingFolder, type Settings, settingsFile, solutionFile } from './working-folder.ts';
+import { commandIn, findWorkingFolder, type Settings, settingsFile, solutionFile } from '../grade/working-folder.ts';
 
 export interface StartRequest {
   /** A slug, the name of a cohort's own kata, or an author's folder. */

@@ -5,7 +5,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { stopSignal } from '#ops/server/stop-signal.ts';
-import { sourceFiles, type WorkingFolder } from './working-folder.ts';
+import { sourceFiles, type WorkingFolder } from '../grade/working-folder.ts';
 
 /** Polling also works on WSL's and containers' mounts, and for editors that save by renaming. */
 const pollMs = 150;

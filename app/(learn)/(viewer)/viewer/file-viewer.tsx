@@ -1,13 +1,13 @@
 'use client';
 /** Takes a verdict's file, chosen or dropped, and opens its counterexample. Going back leads to the choice again. */
 import { useSearchParams } from 'next/navigation';
-import { Component, type DragEvent, type ReactNode, useRef, useState } from 'react';
+import { type DragEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { focusMain } from '#ui/browser/use-arrival-focus.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Viewer } from '#ui/execution/viewer/viewer.tsx';
-import { notVerdict, type Opened, readVerdictFile } from './read-verdict-file.ts';
+import { type Opened, readVerdictFile } from './read-verdict-file.ts';
 
 const crumbs = [{ title: 'Open another verdict', href: '/viewer' }];
 
@@ -26,20 +26,19 @@ export function FileViewer({ topBar }: { topBar: ReactNode }) {
     void open(event.dataTransfer.files[0]);
   }
 
-  const choice = (refusal: string | null) => (
-    <>
-      {topBar}
-      <Choice refusal={refusal} onChoose={(file) => void open(file)} />
-    </>
-  );
+  const shown = isOpen && opened?.kind === 'opened' ? opened : undefined;
+  useEffect(() => {
+    if (shown) focusMain();
+  }, [shown]);
   return (
     <div className="contents" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
-      {isOpen && opened?.kind === 'opened' ? (
-        <UnlessMalformed key={count} instead={choice(notVerdict)}>
-          <Viewer {...opened} steerable={false} isAuthor={false} crumbs={crumbs} at={null} path={null} />
-        </UnlessMalformed>
+      {shown ? (
+        <Viewer key={count} {...shown} steerable={false} isAuthor={false} crumbs={crumbs} at={null} path={null} />
       ) : (
-        choice(opened?.kind === 'refused' ? opened.message : null)
+        <>
+          {topBar}
+          <Choice refusal={opened?.kind === 'refused' ? opened.message : null} onChoose={(file) => void open(file)} />
+        </>
       )}
     </div>
   );
@@ -72,21 +71,4 @@ function Choice({ refusal, onChoose }: { refusal: string | null; onChoose(file: 
       </div>
     </main>
   );
-}
-
-/** A file can fit the schema, and still cite events that it lacks. Only a class can catch an error in rendering. */
-class UnlessMalformed extends Component<{ instead: ReactNode; children: ReactNode }, { hasFailed: boolean }> {
-  override state = { hasFailed: false };
-
-  static getDerivedStateFromError() {
-    return { hasFailed: true };
-  }
-
-  override componentDidMount(): void {
-    focusMain();
-  }
-
-  override render(): ReactNode {
-    return this.state.hasFailed ? this.props.instead : this.props.children;
-  }
 }

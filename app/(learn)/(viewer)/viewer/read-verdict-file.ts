@@ -15,7 +15,7 @@ export type Opened =
   | ({ kind: 'opened' } & Pick<ViewerProps, 'execution' | 'kata' | 'part' | 'suite' | 'rule' | 'code'>)
   | { kind: 'refused'; message: string };
 
-export const notVerdict = 'This file is not a verdict. Choose the verdict.json that grade wrote.';
+const notVerdict = 'This file is not a verdict. Choose the verdict.json that grade wrote.';
 
 /** `grade` adds these in a working folder. */
 const codeSchema = z.object({ language: languageSchema.nullable().catch(null), source: z.string().catch('') });

@@ -16,8 +16,8 @@ import {
 } from '#contract/language/local-languages.ts';
 import { root } from '#ops/build/root.ts';
 import { shellWord } from '#ops/commands/help/shell-word.cjs';
-import { UsageError } from '../grade/exit-code.ts';
-import { shown } from '../grade/paint.ts';
+import { UsageError } from './exit-code.ts';
+import { shown } from './paint.ts';
 
 export const settingsFile = 'dojo.json';
 const settingsBytesMax = 8_192;
@@ -45,7 +45,7 @@ export interface WorkingFolder extends Omit<Settings, 'format'> {
 export const solutionFile = (language: TerminalLanguage): string =>
   isLocalLanguage(language) ? localTraits[language].solution : fileNameIn(language, 'solution');
 
-export const isWorkingFolder = (path: string): boolean => existsSync(join(path, settingsFile));
+const isWorkingFolder = (path: string): boolean => existsSync(join(path, settingsFile));
 
 /** The one that a command's only argument names, or without arguments the one around us. Throws a `UsageError`. */
 export function findWorkingFolder(positionals: readonly string[]): WorkingFolder | undefined {
