@@ -29,7 +29,7 @@ test('a learner starts their cohort’s own kata in a terminal, submits it, and 
   const cohortId = await makeCohort(database, instructor, account);
   const files = zebraFolder();
   const kata = await addOwnKata(database, cohortId, files);
-  await database.assignment.create({ data: { cohortId, kata, title: 'Homework', points: 10 } });
+  await database.assignment.create({ data: { cohortId, kata, title: 'Homework', points: 10, timed: false } });
   const env = { QUORUM_DOJO_URL: installation.url, QUORUM_DOJO_TOKEN: await someToken(database, account, 'practise') };
 
   using home = scratchFolder();

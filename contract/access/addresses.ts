@@ -148,6 +148,7 @@ export const addresses: Readonly<Record<string, Row<AccessAnswer>>> = {
   'GET /api/v1/openapi.json': always,
   'GET /api/v1/me': accountsApi,
   'GET /api/v1/katas': accountsApi,
+  'GET /api/v1/katas/[slug]/task': accountsApi,
   'GET /api/v1/standing': accountsApi,
   'GET /api/v1/cohorts': accountsApi,
   'GET /api/v1/cohorts/[id]/gradebook': api(managers),

@@ -43,7 +43,7 @@ export const operations = {
     method: 'GET',
     path: '/katas/{slug}/task',
     summary: 'The task, contract and starter of a kata that you may practise',
-    scopes: ['practise'],
+    scopes: usualScopes,
     params: z.object({ slug: practiceSchema.shape.kata }),
     query: z.strictObject({ language: languageSchema.optional().describe('Default: the kata’s first.') }),
     answer: kataTaskSchema,
