@@ -51,8 +51,9 @@ function Choice({ refusal, onChoose }: { refusal: string | null; onChoose(file: 
       <div className="mx-auto max-w-[30rem]">
         <h1>Step through a verdict</h1>
         <p className="mt-1 mb-5 text-ink-2">
-          In <Link href="/help/terminal">a working folder</Link>, <code>grade</code> saves each counterexample as{' '}
-          <code>verdict.json</code>. Choose that file, or drop it here. It stays in your browser.
+          In <Link href="/help/terminal">a working folder</Link>, <code translate="no">grade</code> saves each
+          counterexample as <code translate="no">verdict.json</code>. Choose that file, or drop it here. It stays in
+          your browser.
         </p>
         <input
           ref={input}
