@@ -3,7 +3,7 @@ import { openingEvents } from '#contract/folder/opening.ts';
 import { counted } from '#contract/text/counted.ts';
 import { withAnd } from '#contract/text/lists.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
-import { listed } from '../families/folder/words/deeds.ts';
+import { listed } from '../families/folder/words/actions.ts';
 import { delaysOf } from '../families/folder/words/delays.ts';
 import { notesOf } from '../families/folder/words/notes.ts';
 import { callText, valueText } from '../families/folder/words/values.ts';
@@ -92,7 +92,7 @@ export function eventSentences(trace: Trace): string[] {
         ? `${lateAt.has(index) ? 'at last ' : ''}receives ${named(message)} from ${someNodes([message.from], node)}`
         : `${occasions[kind] ?? 'acts'}${forGood ? ' for good' : ''}`;
     const saves = saved === undefined ? [] : ['saves to its disk'];
-    const deeds = [
+    const actions = [
       ...(savedLate ? [] : saves),
       ...(outputs.length > 0 ? [`calls ${listed(outputs.map(call))}`] : []),
       ...[...Map.groupBy(sent, named)].map(([name, alike]) => `sends ${name} to ${receivers(alike)}`),
@@ -102,8 +102,8 @@ export function eventSentences(trace: Trace): string[] {
       }),
       ...(savedLate ? saves : []),
     ];
-    const last = deeds.length > 1 ? `, and ${deeds.pop()}` : '';
-    const did = deeds.length > 0 ? ` It ${deeds.join(', ')}${last}.` : '';
+    const last = actions.length > 1 ? `, and ${actions.pop()}` : '';
+    const did = actions.length > 0 ? ` It ${actions.join(', ')}${last}.` : '';
     const troubles =
       met(sent.filter(isLost), 'lost') +
       met(

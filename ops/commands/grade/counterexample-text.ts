@@ -69,8 +69,8 @@ export function tableOf(counterexample: Counterexample, paint: Paint): string[] 
     const clock = trace.clocks ? [clockReading(trace, event.node, index).toFixed(1)] : [];
     const head = [String(number || ''), String(event.at), ...clock, node];
     if (clientsRow) {
-      const { what, deeds } = clientsRow(index);
-      return [{ index, cells: [...head, shown(what), ''], sent: deeds.map(shown) }];
+      const { what, actions } = clientsRow(index);
+      return [{ index, cells: [...head, shown(what), ''], sent: actions.map(shown) }];
     }
     const what = storeEventText(trace, event) ?? replicaEventText(trace, event) ?? eventText(trace, event);
     const state = storeStateText(trace, event) ?? replicaStateText(trace, event) ?? stateText(trace, event);

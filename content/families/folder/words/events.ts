@@ -5,7 +5,7 @@ import { nodesInWords } from '#content/families/cluster/words/table.ts';
 import { before, type Scene } from '#content/words/scene.ts';
 import type { EventWords, KataTelling } from '#content/words/telling.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
-import { deedsOf, listed, unansweredAt } from './deeds.ts';
+import { describeActions, listed, unansweredAt } from './actions.ts';
 import { type Delays, delaysOf } from './delays.ts';
 import { type Labels, messageLabels } from './labels.ts';
 import { type Carried, carriedIn, labelMost } from './messages.ts';
@@ -41,7 +41,7 @@ function eventWords(story: Story, index: number): EventWords {
   const { trace, names, requests, carried, labels, delays } = story;
   const event = trace.events[index]!;
   const { request, deadline, forGood } = notesOf(event);
-  const { done, ending } = deedsOf(trace, requests, index, valueMost);
+  const { done, ending } = describeActions(trace, requests, index, valueMost);
   const tookMs = delays.lateAt.get(index);
   const late = tookMs === undefined ? [] : [`the message took ${Math.round(tookMs)} ms`];
   const outcome = [...late, ...done, ...sends(story, event), ...ending].join('; ');

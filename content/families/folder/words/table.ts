@@ -7,7 +7,7 @@ import { settingInWords } from '#content/words/setting.ts';
 import type { TraceTable } from '#content/words/tables.ts';
 import { nodesMax } from '#contract/folder/limits.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
-import { deedsOf } from './deeds.ts';
+import { describeActions } from './actions.ts';
 import { type Delays, delaysOf } from './delays.ts';
 import { wholeText } from './messages.ts';
 import { notesOf } from './notes.ts';
@@ -24,7 +24,7 @@ interface Row {
   /** `request write("v1")`, `receive store {…} from 1`. */
   what: string;
   /** What it did, a clause each: `saves {…}`, `sends ack {…} to 0 (lost)`. */
-  deeds: string[];
+  actions: string[];
 }
 
 /** Returns a reader of rows, by event index. */
@@ -33,8 +33,8 @@ export function rowsOf(trace: Trace): (index: number) => Row {
   const delays = delaysOf(trace);
   return (index) => {
     const event = trace.events[index]!;
-    const { done, ending } = deedsOf(trace, requests, index, valueMost);
-    return { what: eventText(trace, event), deeds: [...done, ...sends(trace, event, delays), ...ending] };
+    const { done, ending } = describeActions(trace, requests, index, valueMost);
+    return { what: eventText(trace, event), actions: [...done, ...sends(trace, event, delays), ...ending] };
   };
 }
 
@@ -97,13 +97,13 @@ export function clientsTable({ trace, names, cited, unfolded }: Scene): TraceTab
     ],
     rows: trace.events.flatMap(({ at, node }, index) => {
       if (unfolded?.has(node) === false && !cited.has(index)) return [];
-      const { what, deeds } = rowAt(index);
+      const { what, actions } = rowAt(index);
       return {
         event: index,
         cells: [
           { text: `${at}${turnLetter(trace, index)}`, unit: 'ms' },
           { text: names.short(node) },
-          { text: what, below: deeds.join('; ') },
+          { text: what, below: actions.join('; ') },
         ],
       };
     }),

@@ -19,7 +19,7 @@ export class NodeFaults {
   /** How many requests come before the next crash. */
   #requestsToWait: number;
   /** Chances: of a crash between two calls, after an event that did something, and after a reply or an output. */
-  readonly #chances: Record<'within' | 'afterDeed' | 'afterReport' | 'pause', number>;
+  readonly #chances: Record<'within' | 'afterAction' | 'afterReport' | 'pause', number>;
 
   constructor(mix: Mix, controls: Controls) {
     const { random, faults, style, cluster } = mix;
@@ -32,7 +32,7 @@ export class NodeFaults {
     this.#requestsToWait = style === 'sequence' ? this.#roundNumber() : requests;
     this.#chances = {
       within: style === 'sequence' ? 0 : random.pick([0.03, 0.15, 0.4]),
-      afterDeed: style === 'sequence' ? 0 : random.pick([0, 0.03, 0.12]),
+      afterAction: style === 'sequence' ? 0 : random.pick([0, 0.03, 0.12]),
       afterReport: style === 'sequence' ? 1 : random.pick([0, 0.2, 0.6]),
       pause: faults.has('pauses') ? random.pick([0.03, 0.1]) : 0,
     };
@@ -50,13 +50,13 @@ export class NodeFaults {
 
   after({ kind, node, at, sent }: Turn, seen: readonly Entry[]): void {
     const { random, cluster, style } = this.#mix;
-    const { afterReport, afterDeed, pause } = this.#chances;
+    const { afterReport, afterAction, pause } = this.#chances;
     if (kind === 'local') this.countRequest();
     if (kind === 'crash' || (sent.length === 0 && seen.length === 0)) return;
     if (pause > 0 && at >= this.restsUntil && random.chance(pause)) this.#pauseSoon(node);
     if (!this.#isArmed || style === 'cascade' || !this.#controls.outages.mayCrash(node)) return;
     const isReport = seen.some(({ witnessed }) => witnessed.kind !== 'request');
-    if (!random.chance(isReport ? afterReport : afterDeed)) return;
+    if (!random.chance(isReport ? afterReport : afterAction)) return;
     const downMs = this.#spend(node);
     // If several nodes restart at once, nobody remembers for them.
     const withOthers = isReport && downMs !== Infinity ? random.pick([0, 0, 0.5, 1]) : 0;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { traceOf } from '../suite/play/trace.ts';
 import { described, toy } from '../suite/testing/toy.ts';
-import { deedsOf } from './deeds.ts';
+import { describeActions } from './actions.ts';
 
 test.each([
   ['env.disk.save(1); env.tell(2);', ['saves 1', 'calls tell(2)']],
@@ -10,5 +10,5 @@ test.each([
 ])('an event tells its calls in the order of %s', (calls, told) => {
   const source = `export class Node { constructor(env) { ${calls} } get() {} put() {} receive() {} }`;
   const trace = traceOf(toy(described({ faults: ['restarts'] }), source).played(0));
-  expect(deedsOf(trace, [], 0, 40).done).toEqual(told);
+  expect(describeActions(trace, [], 0, 40).done).toEqual(told);
 });

@@ -24,7 +24,7 @@ export function unansweredAt(trace: Trace, requests: readonly ClientRequest[], i
   return requests.filter(isUnanswered).map(({ call }) => call);
 }
 
-interface Deeds {
+interface ActionClauses {
   /** `saves {…}`, `calls deliver("v1")`, `replies read() → null`. */
   done: string[];
   /** How it ended, if not as usual. It comes after what the event sent. */
@@ -32,7 +32,12 @@ interface Deeds {
 }
 
 /** `most` is the room for one value or call, in characters. */
-export function deedsOf(trace: Trace, requests: readonly ClientRequest[], index: number, most: number): Deeds {
+export function describeActions(
+  trace: Trace,
+  requests: readonly ClientRequest[],
+  index: number,
+  most: number,
+): ActionClauses {
   const { saved, savedLate, outputs, replies, deadline, cutShort, unfinished } = notesOf(trace.events[index]!);
   const calls = (list: readonly Call[]): string => listed(list.map((call) => callText(trace, call, most)));
   const unanswered = unansweredAt(trace, requests, index);
