@@ -12,7 +12,7 @@ import { archiveCohort } from '../cohort/cohorts.ts';
 import { copyCohort } from '../cohort/copy-course.ts';
 import { deleteKata, showSolutions, withdrawKata } from './manage.ts';
 import { selectOptionalFolder, selectOptionalTemplate } from './select-folder.ts';
-import { uploadKata } from './upload.ts';
+import { uploadKata } from './testing/upload.ts';
 
 withServerDatabase();
 

@@ -15,7 +15,7 @@ import { someCohort } from '../incident/testing/own-incident.ts';
 import { answerKataUpload } from './answer-upload.ts';
 import { listOwnKatas, selectOptionalManagedKata } from './select-managed.ts';
 import { entriesOf, zipOf } from './testing/archive.ts';
-import { uploadKata } from './upload.ts';
+import { uploadKata } from './testing/upload.ts';
 
 withServerDatabase();
 

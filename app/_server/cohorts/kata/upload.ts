@@ -1,5 +1,5 @@
 /** Takes a kata's folder from an instructor, and queues its check. It parses the files, and runs none of them. */
-import { type FolderEntries, FolderError, type FolderFiles } from '#content/folder-files/layout.ts';
+import { type FolderEntries, FolderError } from '#content/folder-files/layout.ts';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readWholeFolder, type WholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { listingOf, type Listing } from '#content/kata-definition/own-kata.ts';
@@ -21,14 +21,12 @@ import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refusalToLead } from '../cohort/managed.ts';
 import { queueTask } from '#domain/kata/queue-task.ts';
 import { isArchived } from './manage.ts';
-import { pushedEntries } from './packing/picked-entries.ts';
 import { tidyFiles } from './packing/tidy-files.ts';
 
-/** A name that the cohort already has makes a new version of that kata. The problems may quote the author. */
-export const uploadKata = (actor: Actor, cohortId: string, files: FolderFiles): Promise<Uploaded> =>
-  uploadFrom(actor, cohortId, async () => pushedEntries({ files: Object.fromEntries(files) }));
-
-/** Calls `list` only once the actor may upload. `list` may throw a `FolderError`. */
+/**
+ * A name that the cohort already has makes a new version of that kata. The problems may quote the author. Calls `list`
+ * only once the actor may upload. `list` may throw a `FolderError`.
+ */
 export async function uploadFrom(
   actor: Actor,
   cohortId: string,

@@ -1,27 +1,15 @@
 import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
-import { addOwnKata, addPicturedVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { addPicturedVersion, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
-import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
-import { clientOf } from './testing/client.ts';
+import { someCourse } from './testing/own-course.ts';
 
 withServerDatabase();
 
 const path = '/katas/zebra-census/task';
-
-async function someCourse(files = zebraFolder()) {
-  const term = await someTerm();
-  const { cohortId } = term;
-  await database().cohort.update({ where: { id: cohortId }, data: { timeZone: 'UTC' } });
-  const learner = await term.member('Ada');
-  const slug = await addOwnKata(database(), cohortId, files);
-  const set = (opens: string | null = null) =>
-    database().assignment.create({ data: { cohortId, kata: slug, title: 'Homework', points: 10, opens } });
-  return { ...term, learner, slug, set, ...(await clientOf(learner, 'practise')) };
-}
 
 it('a learner gets the task, its pictures and one language’s code, but nothing that the page holds back', async () => {
   const { cohortId, slug, set, ask } = await someCourse();

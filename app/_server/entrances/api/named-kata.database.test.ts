@@ -3,27 +3,16 @@ import { expect, it } from 'vitest';
 import { laterKatas } from '#content/reserved-slugs.ts';
 import { failedAt } from '#contract/testing/verdicts.ts';
 import { withClock } from '#domain/clock.ts';
-import { addOwnKata, secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
+import { secretWord, zebraFolder } from '#domain/kata/testing/own-kata.ts';
 import { database } from '#server/database.ts';
-import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { clientOf } from './testing/client.ts';
+import { someCourse } from './testing/own-course.ts';
 
 withServerDatabase();
 
 const name = 'zebra-census';
-
-async function someCourse(files = zebraFolder()) {
-  const term = await someTerm();
-  const { cohortId } = term;
-  await database().cohort.update({ where: { id: cohortId }, data: { timeZone: 'UTC' } });
-  const learner = await term.member('Ada');
-  const slug = await addOwnKata(database(), cohortId, files);
-  const set = (opens: string | null = null) =>
-    database().assignment.create({ data: { cohortId, kata: slug, title: 'Homework', points: 10, opens } });
-  return { ...term, learner, slug, set, ...(await clientOf(learner, 'practise')) };
-}
 
 it('a learner submits to an own kata by its slug or its name, and gets the version that judged', async () => {
   const { slug, set, submit, ask, all } = await someCourse();

@@ -4,7 +4,7 @@ import { folderKatas } from '#content/catalogue.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { someEditor } from '#server/cohorts/assignment/testing/editor.ts';
-import { uploadKata } from '#server/cohorts/kata/upload.ts';
+import { uploadKata } from '#server/cohorts/kata/testing/upload.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { listCopyableKatas, selectOptionalCopy } from './copyable-katas.ts';

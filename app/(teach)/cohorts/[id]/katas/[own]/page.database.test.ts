@@ -6,7 +6,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { editorOf } from '#server/cohorts/assignment/testing/editor.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { withdrawKata } from '#server/cohorts/kata/manage.ts';
-import { uploadKata } from '#server/cohorts/kata/upload.ts';
+import { uploadKata } from '#server/cohorts/kata/testing/upload.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
