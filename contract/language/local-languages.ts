@@ -36,5 +36,11 @@ export const localTraits: Readonly<Record<LocalLanguage, LocalTraits>> = {
   },
 };
 
+/** Takes the output of `java --list-modules`. */
+export const isRecentJdk = (modules: string): boolean => Number(/^jdk\.compiler@(\d+)/m.exec(modules)?.[1]) >= 17;
+
+/** Takes the output of `cargo --version`. */
+export const isRecentCargo = (version: string): boolean => Number(/^cargo 1\.(\d+)/.exec(version)?.[1]) >= 78;
+
 export const languageName = (language: TerminalLanguage): string =>
   (isLocalLanguage(language) ? localTraits[language] : languageTraits[language]).name;

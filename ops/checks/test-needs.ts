@@ -3,6 +3,7 @@
  * `TEST_WITHOUT=go,java` does without them even if they are there.
  */
 import { spawnSync } from 'node:child_process';
+import { isRecentCargo, isRecentJdk } from '#contract/language/local-languages.ts';
 
 export const needs = ['go', 'java', 'rust'] as const;
 export type Need = (typeof needs)[number];
@@ -25,16 +26,14 @@ const tools: Record<Need, Tool> = {
     name: 'Java',
     async prepare() {
       const { stdout } = spawnSync('java', ['--list-modules'], { encoding: 'utf8' });
-      const release = Number(/^jdk\.compiler@(\d+)/m.exec(stdout ?? '')?.[1]);
-      return release >= 17 ? undefined : 'found no JDK on PATH. Install version 17 or later.';
+      return isRecentJdk(stdout ?? '') ? undefined : 'found no JDK on PATH. Install version 17 or later.';
     },
   },
   rust: {
     name: 'Rust',
     async prepare() {
       const { stdout } = spawnSync('cargo', ['--version'], { encoding: 'utf8' });
-      const release = Number(/^cargo 1\.(\d+)/.exec(stdout ?? '')?.[1]);
-      return release >= 78 ? undefined : 'found no cargo on PATH. Install version 1.78 or later.';
+      return isRecentCargo(stdout ?? '') ? undefined : 'found no cargo on PATH. Install version 1.78 or later.';
     },
   },
 };

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
-import { type LocalLanguage, localTraits } from '#contract/language/local-languages.ts';
+import { isRecentCargo, isRecentJdk, type LocalLanguage, localTraits } from '#contract/language/local-languages.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import { UsageError } from '../grade/exit-code.ts';
@@ -117,7 +117,7 @@ async function buildJava(folder: WorkingFolder, signal: AbortSignal): Promise<Bu
     return built;
   }
   const modules = await run('java', ['--list-modules'], home, signal);
-  if (!(Number(/^jdk\.compiler@(\d+)/m.exec(modules.stdout)?.[1]) >= 17))
+  if (!isRecentJdk(modules.stdout))
     throw new UsageError(
       'Java needs a JDK 17 or later on your PATH: install one from https://adoptium.net, or your system’s package default-jdk.',
     );
@@ -160,7 +160,7 @@ async function buildRust(folder: WorkingFolder, signal: AbortSignal): Promise<Bu
   }
 
   const version = await cargo('--version');
-  if (!(Number(/^cargo 1\.(\d+)/.exec(version.stdout)?.[1]) >= 78))
+  if (!isRecentCargo(version.stdout))
     throw new UsageError('Rust needs cargo 1.78 or later on your PATH: install it from https://rustup.rs.');
   // A starter's unused parameters would bury the errors in warnings.
   const errors = news.flatMap(({ message }) => (message?.level === 'error' ? message : []));
