@@ -2,7 +2,7 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
- *                               [--only languages|python|go|variants|tickers|seeded|mix|folders] [--language NAME]
+ *                               [--only languages|python|go|variants|tickers|seeded|mix|folders|passes] [--language NAME]
  *     npm run --silent bench -- --only search [--json] [--against COMMIT] [--kata SLUG|FOLDER] [--programs PATTERN]
  *                               [--seeds N|FIRST-LAST] [--measure catches|hits|solutions|cost] [--slow-timers]
  *
@@ -13,8 +13,9 @@
  * - `--each` adds a row for the first counterexample of each mutant's verdicts: its length, and twice the shortest known.
  * - `--only languages` measures only what Python, Go and `grade --exec` cost, in a few minutes per kata.
  *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
- *   `--only variants` measures only what a variant or a sequel costs beside its kata, and a folder beside Raft's
- *   election or the register, in about a minute each.
+ *   `--only variants` measures only what a variant or a sequel costs beside its kata, and the first two folders
+ *   beside Raft's election, in about a minute each.
+ *   `--only passes` measures only what a pass of each kata costs in each language.
  *   `--only tickers` measures only how near its limits the fastest allowed ticker comes.
  *   `--only seeded` counts only the mutants that die without the directed schedules.
  * - `--only search` measures how often the judge catches each mutant of a kata in a folder: see judge/search.ts. It runs
@@ -46,13 +47,13 @@ import { measuredFolders, measuredKatas, type MeasuredKata, type SolvedKata } fr
 import { measureLanguage } from './judge/languages.ts';
 import * as measure from './judge/measure.ts';
 import { measureMix } from './judge/mix.ts';
+import { measurePasses } from './judge/passes.ts';
 import { searchFolders, searchInputs } from './judge/search-inputs.ts';
 import { measureSearch, programTable, searchMeasures } from './judge/search.ts';
 import { measureSeededKills } from './judge/seeded-kills.ts';
 import { searchShortest } from './judge/shortest-known.ts';
 import * as speed from './judge/speed.ts';
 import { measureTickers } from './judge/tickers.ts';
-import { measureLaterKatas } from './judge/later-katas.ts';
 import { measureVariant } from './judge/variants.ts';
 
 const { flags } = await runCommand(() =>
@@ -79,7 +80,18 @@ const print = (figures: readonly Figure[]) =>
   console.log(flags.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const furtherLanguages = languages.filter(isFurtherLanguage);
-const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix', 'folders', 'search', 'local'];
+const parts = [
+  'languages',
+  ...furtherLanguages,
+  'variants',
+  'tickers',
+  'seeded',
+  'mix',
+  'folders',
+  'search',
+  'local',
+  'passes',
+];
 if (flags.only !== undefined && !parts.includes(flags.only)) {
   say(`There is no part "${flags.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
@@ -121,6 +133,11 @@ if (unknown !== undefined) {
   say(`No coding kata is named "${unknown}".`);
   process.exit(2);
 }
+if (flags.only === 'passes') {
+  const slugs = [...katas, ...folders].map(({ slug }) => slug);
+  print(await measurePasses(slugs, ['typescript', ...measured], say));
+  process.exit(0);
+}
 const judge = createJudge({ katas: suiteFiles(), children, log: say });
 if (flags.shortest) {
   await searchShortest(judge, katas, onlyLanguage !== undefined || flags.only === 'languages', say);
@@ -158,12 +175,9 @@ if (flags.only !== 'tickers')
       await take(`${kata.slug} in ${further.language}`, measureLanguage(kata, further, say));
 if ([undefined, 'languages'].includes(flags.only) && katas.some(({ slug }) => slug === 'raft-election'))
   await take('grade --exec', measureExec(say));
-if (flags.only === undefined || flags.only === 'variants') {
-  const later = folders.map(({ slug }) => slug).filter(isLaterKata);
+if (flags.only === undefined || flags.only === 'variants')
   for (const kata of [...katas, ...folders])
-    if (!later.includes(kata.slug)) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
-  await take('later katas', measureLaterKatas(later, say));
-}
+    if (!isLaterKata(kata.slug)) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
 if (flags.only === undefined || flags.only === 'tickers')
   for (const kata of katas) await take(`${kata.slug}, tickers`, measureTickers(judge, kata));
 if (flags.only === 'seeded') for (const kata of katas) await take(kata.slug, measureSeededKills(kata));

@@ -179,7 +179,7 @@ const forContributors = {
     options: {
       '--kata SLUG': 'measures only this kata; repeat it for several. --only search also takes a folder that you trust',
       '--only PART':
-        'measures only languages, python, go, variants, tickers, seeded, mix, folders, search or local; put it after --',
+        'measures only languages, python, go, variants, tickers, seeded, mix, folders, search, local or passes; put it after --',
       '--language NAME': 'with --only folders, measures only typescript, python or go',
       '--against COMMIT': 'compares only a verdict’s cost or the search, here and at that commit',
       '--programs PATTERN': 'with --only search, tries only the programs whose file or group matches',
