@@ -55,7 +55,7 @@ const configs = '^[^/]+[.]config[.](ts|mjs)$';
 const trials = '^ops/(benchmarks/|commands/(demo/|operator/prove))';
 const test = `([.]test[.]tsx?$|/testing/|${kata}mutants/)`;
 /** Templates that a learner fills in. They import a contract by a name that only the editor resolves. */
-const templates = '/(starter|memory)[.]';
+const templates = '/starter[.]';
 
 /** @param {string} from @param {...string} to */
 const may = (from, ...to) => ({ from: { path: from, pathNot: test }, to: { path: [from, ...to] } });

@@ -54,7 +54,7 @@ export default {
   ignore: [
     'grader/sandbox/hostile/**',
     'content/{katas,folder-files}/*/{solutions,cheats}/**',
-    'content/katas/*/{starter,memory}.ts',
+    'content/katas/*/starter.ts',
     'ops/benchmarks/judge/replicated-kv/solutions/**',
   ],
   exclude: ['duplicates'],

@@ -56,7 +56,7 @@ export default {
     'ops/benchmarks/judge/replicated-kv/solutions/**',
     'ops/benchmarks/judge/deep/**/*.js',
     'content/families/folder/testing/katas/*/{solutions,cheats}/**',
-    'content/katas/*/{starter,memory}.*',
+    'content/katas/*/starter.*',
     // Each needs the types of its own folder, so shipped.test.ts lints it.
     'content/katas/*/suite.ts',
   ],

@@ -1,6 +1,7 @@
 // @slow
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { givenSignatures } from '#content/testing/given-code.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { newestOf } from './harness/data/attempts.ts';
 import { answersOf } from './harness/pages/analysis-desk.ts';
@@ -8,7 +9,7 @@ import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
 const kata = (file: string) => readFileSync(join(import.meta.dirname, '../content/katas/logical-clocks', file), 'utf8');
-const signatures = kata('memory.ts');
+const signatures = givenSignatures('logical-clocks', 'typescript');
 /** From memory, a contract keeps all but its comments. */
 const proseOf = (file: string) =>
   file.endsWith('.md')

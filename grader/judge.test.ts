@@ -144,7 +144,7 @@ test('a source that keeps the parser busy holds up no other @slow', async () => 
 
 test('a judge that cannot prepare Python says why as it warms up, and judges other languages @slow', async () => {
   const lines: string[] = [];
-  const python = { module: 'toy', stubFile: 'missing.pyi', driverFile: 'missing.py' };
+  const python = { module: 'toy', stub: '', driverFile: 'missing.py' };
   const broken = createJudge({ children: 1, katas: [{ ...toyKata, python }], log: (line) => lines.push(line) });
   onTestFinished(() => broken.close());
   await broken.warm();

@@ -1,4 +1,5 @@
 /** Tells the judge how to take a kata in a folder. All such katas share one family's code. */
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Description } from '#contract/folder/description.ts';
 import { schedulesMax } from '#contract/folder/limits.ts';
@@ -43,7 +44,7 @@ export const judgedForOpening = (
 
 const pythonKataOf = (description: Description): PythonKata => ({
   module: 'folder_kata',
-  stubFile: join(family, 'api.pyi'),
+  stub: readFileSync(join(family, 'api.pyi'), 'utf8'),
   driverFile: join(family, 'python/driver.py'),
   own: { module: pythonModuleOf(description.slug), binding: pythonBindingOf(description) },
 });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { textFiles } from '#contract/folder/pictures.ts';
-import { type Language, fileNameIn, languageTraits } from '#contract/language/languages.ts';
+import { type Language, fileNameIn } from '#contract/language/languages.ts';
 import { findKata } from '../catalogue.ts';
 import { hintSections } from '../kata-text/hints.ts';
 import { parseOurText } from '../kata-text/parse-text.ts';
@@ -13,6 +13,7 @@ import { type LessonStep, lessonSteps, settingsIn, writtenSteps } from '../kata-
 import { type Opening, openingSchema, parseExample } from '../opening/opening.ts';
 import { findDescription } from './find-description.ts';
 import { folderCode, folderPrompt } from './folder-texts.ts';
+import { readContract, readSignatures, readStarter } from './read-code.ts';
 import { type OurFiles, ourSteps } from './worded.ts';
 
 /** A kata's texts as they were written. Pages show the trees in `Worded` instead of `prompt` and `hints`. */
@@ -41,7 +42,7 @@ export function oncePerKata<Read>(read: (slug: string) => Promise<Read>): (slug:
   };
 }
 
-/** Throws for a slug outside the catalogue, so a caller can't reach any other path. A missing file reads as empty. */
+/** Throws for a slug outside the catalogue, so a caller can't reach any other path. Missing prose reads as empty. */
 export const readKataTexts = oncePerKata(async (slug): Promise<KataTexts> => {
   const kata = findKata(slug);
   if (!kata) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
@@ -58,16 +59,15 @@ export const readKataTexts = oncePerKata(async (slug): Promise<KataTexts> => {
     const own = (await Promise.all(written)).filter(({ source }) => source !== '');
     return { prompt: folderPrompt(description, prompt), hints, ...folderCode(description, own) };
   }
-  const inEveryLanguage = async (fileOf: (language: Language) => string) =>
-    Object.fromEntries(
-      await Promise.all(kata.languages.map(async (language) => [language, await read(fileOf(language))] as const)),
-    );
-  const [contracts, starters, signatures] = await Promise.all([
-    inEveryLanguage((language) => languageTraits[language].contract),
-    inEveryLanguage((language) => fileNameIn(language, 'starter')),
-    inEveryLanguage((language) => fileNameIn(language, 'memory')),
-  ]);
-  return { prompt, hints, contracts, starters, signatures };
+  const inEveryLanguage = (readOne: typeof readSignatures): KataTexts['starters'] =>
+    Object.fromEntries(kata.languages.map((language) => [language, readOne(folder, language, kata)]));
+  return {
+    prompt,
+    hints,
+    contracts: inEveryLanguage(readContract),
+    starters: inEveryLanguage(readStarter),
+    signatures: inEveryLanguage(readSignatures),
+  };
 });
 
 /** Null if the kata is a folder, has no opening, or is not in the catalogue. */

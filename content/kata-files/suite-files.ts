@@ -10,6 +10,7 @@ import { writtenSteps } from '../kata-text/steps.ts';
 import { findDescription } from './find-description.ts';
 import { folderSteps } from './folder-steps.ts';
 import { judgedFolder } from './judged-folder.ts';
+import { readContract } from './read-code.ts';
 import { readWording } from './read-vocabulary.ts';
 
 /** Every kata that accepts code, as `createJudge` takes them. */
@@ -29,7 +30,7 @@ export const suiteFiles = (): JudgedKata[] =>
       ...(existsSync(staticFile) && { staticFile }),
       ...(existsSync(facadeFile) && { facadeFile }),
       ...(existsSync(driverFile) && {
-        python: { module: pythonModuleOf(slug), stubFile: join(home, 'api.pyi'), driverFile },
+        python: { module: pythonModuleOf(slug), stub: readContract(home, 'python'), driverFile },
       }),
       ...(existsSync(join(home, 'go')) && { go: goKataIn(home) }),
       wordings: Object.fromEntries(languages.map((language) => [language, readWording(home, language)])),
@@ -46,12 +47,12 @@ function folderKataIn(home: string, description: Description): JudgedKata {
 
 /** `home` holds api.go and the folder go. */
 function goKataIn(home: string): GoKata {
-  const contractFile = join(home, 'api.go');
+  const contract = readContract(home, 'go');
   const driverFolder = join(home, 'go');
   const family = /"dojo\/families\/(\w+)"/.exec(readFileSync(join(driverFolder, 'driver.go'), 'utf8'))?.[1];
   return {
-    name: /^package (\w+)/m.exec(readFileSync(contractFile, 'utf8'))![1]!,
-    contractFile,
+    name: /^package (\w+)/m.exec(contract)![1]!,
+    contract,
     driverFolder,
     ...(family && { family: { name: family, folder: join(import.meta.dirname, '../families', family, 'go') } }),
     exports: JSON.parse(readFileSync(join(driverFolder, 'exports.json'), 'utf8')) as GoKata['exports'],

@@ -1,32 +1,34 @@
 /** Each language's own tokeniser checks the scanner, on every contract. For Go, the editor's stands in. */
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { PositionEncoding, Workspace } from '@astral-sh/ruff-wasm-web';
 import ts from 'typescript';
 import { expect, test } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
 import { treeOf, type Token } from '#ui/editor/go/names/token-tree.ts';
+import { bespokeKatas } from '../catalogue.ts';
+import { givenContract } from '../testing/given-code.ts';
 import { bareContracts } from './bare-contract.ts';
 import { startRuff } from './python-line-count.ts';
 
 const bare = (language: Language, contract: string): string => bareContracts({ [language]: contract })[language]!;
 
-const contractsNamed = (name: string) =>
-  globSync(`content/katas/*/${name}`).map((file) => [file, readFileSync(file, 'utf8')] as const);
+const contractsIn = (language: Language) =>
+  bespokeKatas.map(({ slug }) => [`${slug} in ${language}`, givenContract(slug, language)] as const);
 
 const reprinted = (text: string, removeComments: boolean): string =>
   ts.createPrinter({ removeComments }).printFile(ts.createSourceFile('api.d.ts', text, ts.ScriptTarget.ESNext));
 
-test.each(contractsNamed('api.d.ts'))('%s keeps every declaration, and no comment', (_file, contract) => {
+test.each(contractsIn('typescript'))('%s keeps every declaration, and no comment', (_file, contract) => {
   expect(reprinted(bare('typescript', contract), false)).toBe(reprinted(contract, true));
 });
 
-test.each(contractsNamed('api.d.ts'))('%s spells no error code in its comments alone', (_file, contract) => {
+test.each(contractsIn('typescript'))('%s spells no error code in its comments alone', (_file, contract) => {
   const types = bare('typescript', contract);
   const codes = contract.match(/'[A-Z]{3,}'|\b[A-Z]+_[A-Z_]+\b/g) ?? [];
   expect(codes.filter((code) => !types.includes(code))).toEqual([]);
 });
 
-test.each(contractsNamed('api.go'))('%s keeps every token, and no comment', (_file, contract) => {
+test.each(contractsIn('go'))('%s keeps every token, and no comment', (_file, contract) => {
   const textsOf = (tokens: readonly Token[]): unknown[] =>
     tokens.map(({ text, inside = [] }) => [text, textsOf(inside)]);
   expect(textsOf(treeOf(bare('go', contract)))).toEqual(textsOf(treeOf(contract)));
@@ -44,13 +46,10 @@ function pythonTokens(stub: string): string[] {
     .filter((token) => token !== '' && token !== '...');
 }
 
-test.each(contractsNamed('api.pyi'))(
-  '%s keeps every token but its comments and docstrings, and parses',
-  (_file, stub) => {
-    expect(pythonTokens(bare('python', stub))).toEqual(pythonTokens(stub).filter((token) => !/^(#|""")/.test(token)));
-    expect(() => ruff.format(bare('python', stub))).not.toThrow();
-  },
-);
+test.each(contractsIn('python'))('%s keeps every token but its comments and docstrings, and parses', (_file, stub) => {
+  expect(pythonTokens(bare('python', stub))).toEqual(pythonTokens(stub).filter((token) => !/^(#|""")/.test(token)));
+  expect(() => ruff.format(bare('python', stub))).not.toThrow();
+});
 
 test.each<[Language, string, string, string]>([
   ['typescript', 'a string keeps its slashes', `type A = 'it\\'s //' | "/*"; // it's`, `type A = 'it\\'s //' | "/*";`],

@@ -12,14 +12,11 @@ function format(source: string): string {
   return formatted.source;
 }
 
-test.each(globSync('content/katas/*/{starter,memory}.py'))(
-  '%s fits 80 columns, and formatting leaves it as it is',
-  (file) => {
-    const source = readFileSync(file, 'utf8');
-    expect(source.split('\n').filter((line) => line.length > formatWidth)).toEqual([]);
-    expect(format(source)).toBe(source);
-  },
-);
+test.each(globSync('content/katas/*/starter.py'))('%s fits 80 columns, and formatting leaves it as it is', (file) => {
+  const source = readFileSync(file, 'utf8');
+  expect(source.split('\n').filter((line) => line.length > formatWidth)).toEqual([]);
+  expect(format(source)).toBe(source);
+});
 
 test('formatting sets quotes and indentation, and keeps Windows line endings', () => {
   expect(format("if a:\r\n\tb('c')\r\n")).toBe('if a:\r\n    b("c")\r\n');

@@ -2,7 +2,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
+import { bespokeKatas } from '../catalogue.ts';
 import { handlerLimit } from '../katas/idempotent-payments/kata.ts';
+import { givenContract, givenSignatures } from '../testing/given-code.ts';
 import { formatSource, formatWidth } from './format-source.ts';
 import { countLines } from './line-count.ts';
 
@@ -17,10 +19,15 @@ async function format(source: string, language: Language = 'typescript', counted
   return formatted;
 }
 
-test.each(files('katas/*/{{starter,memory}.{ts,js},api.d.ts}'))(
+const given = bespokeKatas.flatMap(({ slug }): [string, string][] => [
+  [`${slug}/api.d.ts`, givenContract(slug, 'typescript')],
+  [`${slug}/memory.ts`, givenSignatures(slug, 'typescript')],
+  [`${slug}/memory.js`, givenSignatures(slug, 'javascript')],
+]);
+
+test.each([...files('katas/*/starter.{ts,js}').map((file): [string, string] => [file, read(file)]), ...given])(
   '%s fits 80 columns, and formatting leaves it as it is',
-  async (file) => {
-    const source = read(file);
+  async (file, source) => {
     expect(source.split('\n').filter((line) => line.length > formatWidth)).toEqual([]);
     expect((await format(source, languageOf(file), handlerLimit.function)).source).toBe(source);
   },

@@ -17,6 +17,7 @@ import { findShippedRule } from './shipped-rule.ts';
 import { countSentences } from '../prose/prose.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
 import { expectationsFor, type ExpectTypical, slowIf, timeout } from './expectations.ts';
+import { givenContract } from './given-code.ts';
 import { testLanguageOf } from './language-contract.ts';
 import { mutantsOf, sampleOf } from './mutants.ts';
 import { rulesWithoutMutant } from './rules-without-mutant.ts';
@@ -98,7 +99,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     expect(
       typeProblems(
         slug,
-        textOf(slug, 'api.d.ts'),
+        givenContract(slug, 'typescript'),
         files.map((file) => [file, textOf(slug, file)]),
       ),
     ).toEqual([]);

@@ -6,6 +6,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { readContract } from '../kata-files/read-code.ts';
 
 /** No schedule can play a `permission`, which is up to the program, a `limit` on its size, or an `aside` on real systems. */
 const promisesSchema = z.record(
@@ -15,7 +16,6 @@ const promisesSchema = z.record(
 
 type Promises = z.infer<typeof promisesSchema>;
 
-const promisingFiles = ['prompt.md', 'api.d.ts', 'api.pyi', 'api.go'];
 const promisingWords = /\b(?:may|up to)\b(?!-)/gi;
 
 /** A sentence reads the same in each language's comments, however it is wrapped. */
@@ -42,7 +42,10 @@ export function promiseFaults(texts: readonly string[], promises: Promises, know
 export function promiseFaultsIn(kataFolder: string, scenarios: readonly string[]): string[] {
   const read = (file: string): string | undefined =>
     existsSync(join(kataFolder, file)) ? readFileSync(join(kataFolder, file), 'utf8') : undefined;
-  const texts = promisingFiles.flatMap((file) => read(file) ?? []);
+  const texts = [
+    read('prompt.md')!,
+    ...(['typescript', 'python', 'go'] as const).map((language) => readContract(kataFolder, language)),
+  ];
   const schedules = globSync('suite/schedules/*.ts', { cwd: kataFolder }).flatMap(
     (file) => read(file)!.match(/(?<=^(?:export )?(?:const|function) )\w+/gm) ?? [],
   );

@@ -41,7 +41,8 @@ export interface FolderKata {
 export interface PythonKata {
   /** The name by which a learner imports the contract. */
   module: string;
-  stubFile: string;
+  /** The text of its contract. */
+  stub: string;
   driverFile: string;
   /** Set if many katas share this image. A learner then imports `module` by another name, and the driver gets `binding`. */
   own?: { module: string; binding: string };
@@ -51,8 +52,8 @@ export interface PythonKata {
 export interface GoKata {
   /** The contract's package, which a learner imports as `dojo/NAME`. */
   name: string;
-  /** Absent if many katas share this driver. */
-  contractFile?: string;
+  /** The contract's text. Absent if many katas share this driver. */
+  contract?: string;
   /**
    * What such a kata compiles with each submission: the text of its contract, which a learner imports as `dojo/NAME`,
    * and the main package's declarations that take the learner's in the driver's place.

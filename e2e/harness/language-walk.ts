@@ -1,6 +1,7 @@
 /** One kata in every mode, in a language with names of its own. Other tests take each step in TypeScript. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { givenContract, givenSignatures } from '#content/testing/given-code.ts';
 import type { Locator, Page } from '@playwright/test';
 import { bareContracts } from '#content/source/bare-contract.ts';
 import { flowingContract } from '#content/source/flowing-contract.ts';
@@ -44,15 +45,16 @@ export async function expectNoJavaScript(shown: Locator, code = ''): Promise<voi
 export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount, database: PrismaClient) {
   const { kata, minutes, told, signed } = walk;
   const language = languageOfFile(walk.solution);
-  const { name, endings, comments, contract } = languageTraits[language];
+  const { name, endings, comments } = languageTraits[language];
   const read = (file: string) => readKataFile(kata, file);
   const solution = read(`solutions/${walk.solution}`);
   const starter = read(fileNameIn(language, 'starter'));
-  const signatures = read(fileNameIn(language, 'memory'));
+  const contract = givenContract(kata, language);
+  const signatures = givenSignatures(kata, language);
   const workbench = new Workbench(page);
   const { request } = page.context();
   const main = page.getByRole('main');
-  const code = [flowingContract(language, read(contract)), solution, starter, signatures].join('\n');
+  const code = [flowingContract(language, contract), solution, starter, signatures].join('\n');
   const expectOwnWords = (shown: Locator) => expectNoJavaScript(shown, code);
 
   async function draft() {
@@ -130,8 +132,8 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     await expect(workbench.prompt).toContainText('hidden until this attempt ends');
     await expectOwnWords(main);
     await takeScreenshots(page, `${language}-${kata}-from-memory`, expectAccessible);
-    const given = signatures + bareContracts({ [language]: read(contract) })[language]!;
-    const secrets = [read(contract), starter, read('hints.md'), solution]
+    const given = signatures + bareContracts({ [language]: contract })[language]!;
+    const secrets = [contract, starter, read('hints.md'), solution]
       .flatMap((text) => text.split(/[\n`*"'’<>&{}[\]]/).map((part) => part.trim()))
       .filter((part) => part.length > 40 && !given.includes(part));
     expect(secrets.length).toBeGreaterThan(20);

@@ -2,6 +2,7 @@ import { execSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { givenContract } from '#content/testing/given-code.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { captures, codeIn, sectionOf, tableOf, textOf } from '#ops/checks/manual/testing/pages.ts';
 import { jsonDepthMax } from '../facade/json.ts';
@@ -41,7 +42,7 @@ test('the protocol’s page lists the shared frames', () => {
 
 /** Each function of a contract's interfaces, with what it gives. */
 function functionsOf(kata: string): [name: string, gives: string][] {
-  const contract = readFileSync(kataFile(kata, 'api.d.ts'), 'utf8').replace(/\/\*[^]*?\*\//g, '');
+  const contract = givenContract(kata, 'typescript').replace(/\/\*[^]*?\*\//g, '');
   const interfaces = contract.slice(0, contract.indexOf('export declare'));
   return Array.from(interfaces.matchAll(/^ {2,4}(\w+)\([^]*?\): (\{|\w+)/gm), ([, name, type]) => [
     name!,

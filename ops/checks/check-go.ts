@@ -10,7 +10,7 @@ import { parseFlags } from '#contract/command/flags.ts';
 import { NoGo } from '../build/find-go.ts';
 import { root } from '../build/root.ts';
 import { tryFindGo } from '../build/try-go.ts';
-import { writeFolderCode } from './folder-code.ts';
+import { isContractSource, writeDerivedCode } from './derived-code.ts';
 import { vetProblems } from './vet.ts';
 
 await runCommand(async () => {
@@ -21,11 +21,16 @@ await runCommand(async () => {
   const exclude = ['**/hostile/**', '**/generated/**', '**/testing/katas/**'];
   const files = [
     ...globSync('{app,content,e2e,grader,ops}/**/*.go', { cwd: root, exclude }),
-    ...writeFolderCode('go'),
+    ...writeDerivedCode('go'),
   ].sort();
   const problems = [
     ...(vet ? [] : formatProblems(go.executable, files, write)),
-    ...(write ? [] : await vetProblems(go.executable, files)),
+    ...(write
+      ? []
+      : await vetProblems(
+          go.executable,
+          files.filter((file) => !isContractSource(file)),
+        )),
   ];
   for (const problem of problems) console.log(problem);
   if (problems.length > 0) process.exitCode = 1;

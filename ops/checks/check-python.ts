@@ -9,7 +9,7 @@ import { formatWidth } from '#content/source/format-source.ts';
 import { runCommand } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';
 import { root } from '../build/root.ts';
-import { writeFolderCode } from './folder-code.ts';
+import { isContractSource, writeDerivedCode } from './derived-code.ts';
 import { listTypeProblems } from './pyright.ts';
 import { loadRuff } from './ruff.ts';
 
@@ -22,8 +22,10 @@ const all = !lint && !types && !write;
 
 const ruff = loadRuff(read('ruff.toml'), formatWidth);
 const files = [
-  ...globSync('{app,content,e2e,grader,ops}/**/*.{py,pyi}', { cwd: root }).filter((file) => !ruff.isExempt(file)),
-  ...writeFolderCode('python'),
+  ...globSync('{app,content,e2e,grader,ops}/**/*.{py,pyi}', { cwd: root }).filter(
+    (file) => !ruff.isExempt(file) && !isContractSource(file),
+  ),
+  ...writeDerivedCode('python'),
 ];
 // Ruff's WebAssembly build cannot format a stub as a stub. The linter still checks its width.
 const unformatted = files.filter((file) => file.endsWith('.py') && ruff.format(file, read(file)) !== read(file));

@@ -12,7 +12,7 @@ import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { importable } from '#grader/sandbox/go/toolchain/importable.ts';
 import { goKatasOf, goVersion, layOutModule } from '#grader/sandbox/go/toolchain/index.ts';
 import { root } from '../build/root.ts';
-import { folderDescriptions } from './folder-code.ts';
+import { folderDescriptions } from './derived-code.ts';
 
 type GoModule = Awaited<ReturnType<typeof layOutModule>>;
 

@@ -17,11 +17,7 @@
 // and what arrives meanwhile comes in order when it resumes. So an answer may
 // come before an overdue timer has fired or cancelled its context.
 //
-// Use goroutines, channels, sync, context and time as usual. Time is virtual,
-// and stands still while your code runs. Timers take whole milliseconds,
-// rounded up. All nodes' clocks run at the same rate, even during a pause, but
-// their wall clocks disagree. Goroutines take turns on one thread, so the judge
-// finds no data races.
+// include: election/concurrency
 //
 // These calls are misuses, which end the job:
 //   - a LeaseID that is not a string of digits, such as "" to Revoke;
@@ -31,11 +27,7 @@
 //   - more than 16 entries in If, Then or Else;
 //   - a branch that puts a key twice, or both puts and deletes it.
 //
-// The only other packages are bytes, cmp, container/heap, container/list,
-// container/ring, context, crypto/sha256, encoding/base64, encoding/binary,
-// encoding/hex, encoding/json, errors, fmt, hash/fnv, io, iter, log, maps,
-// math, math/bits, math/rand, math/rand/v2, slices, sort, strconv, strings,
-// sync, sync/atomic, time, unicode and unicode/utf8. To debug, use fmt.Println.
+// include: election/imports
 package etcd
 
 import (
@@ -58,15 +50,7 @@ type Env struct {
 
 	Etcd Client
 
-	// Lead says that this node leads from now on. Its work is done elsewhere,
-	// and each write carries the token. The resource that it writes to refuses a
-	// token smaller than the greatest it has seen. While the node leads, a call
-	// with the same token does nothing, and one with another breaks a rule.
-	// A token must be below 1<<53.
-	Lead func(token int64)
-
-	// Follow says that this node no longer leads. It does nothing if it didn't.
-	Follow func()
+	// include: election/environment
 }
 
 // The errors that a [Client] returns, besides those of its context. Test for
@@ -92,11 +76,7 @@ var (
 // later one may take effect first, or be answered first. A watch's events may
 // come before or after any answer. Reads are linearizable.
 //
-// A call returns ctx.Err() as soon as its context is done. If that was before
-// the call, nothing is sent. Otherwise the request may still take effect. So to
-// clean up after the judge has cancelled ctx, use
-//
-//	context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+// include: election/cancelling
 //
 // Unlike this client, clientv3 waits for as long as etcd is out of reach: a
 // call blocks until its context ends, and a watch stays open and silent.

@@ -19,11 +19,7 @@
 //   - paused. None of its goroutines runs, and its client sends no pings;
 //   - cut off from ZooKeeper, in one direction or both.
 //
-// Use goroutines, channels, sync, context and time as usual. Time is virtual,
-// and stands still while your code runs. Timers take whole milliseconds,
-// rounded up. All nodes' clocks run at the same rate, even during a pause, but
-// their wall clocks disagree. Goroutines take turns on one thread, so the judge
-// finds no data races.
+// include: election/concurrency
 //
 // These calls are misuses, which end the job:
 //   - a path that does not start with "/", has an empty name, "." or ".." in
@@ -31,11 +27,7 @@
 //   - data of more than 1,000 characters, or an unknown flag;
 //   - Connect while 20 of the node's clients are neither closed nor expired.
 //
-// The only other packages are bytes, cmp, container/heap, container/list,
-// container/ring, context, crypto/sha256, encoding/base64, encoding/binary,
-// encoding/hex, encoding/json, errors, fmt, hash/fnv, io, iter, log, maps,
-// math, math/bits, math/rand, math/rand/v2, slices, sort, strconv, strings,
-// sync, sync/atomic, time, unicode and unicode/utf8. To debug, use fmt.Println.
+// include: election/imports
 package zk
 
 import (
@@ -62,15 +54,7 @@ type Env struct {
 	// when you call [Conn.Close].
 	Connect func() (Conn, <-chan State)
 
-	// Lead says that this node leads from now on. Its work is done elsewhere,
-	// and each write carries the token. The resource that it writes to refuses a
-	// token smaller than the greatest it has seen. While the node leads, a call
-	// with the same token does nothing, and one with another breaks a rule.
-	// A token must be below 1<<53.
-	Lead func(token int64)
-
-	// Follow says that this node no longer leads. It does nothing if it didn't.
-	Follow func()
+	// include: election/environment
 }
 
 // A State is what a client knows of its session.
@@ -142,11 +126,7 @@ const (
 // faults a call takes up to 40 ms. A slow call may take effect seconds late,
 // but never after ZooKeeper's answer or error.
 //
-// A call returns ctx.Err() as soon as its context is done. If that was before
-// the call, nothing is sent. Otherwise the request may still take effect. So to
-// clean up after the judge has cancelled ctx, use
-//
-//	context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+// include: election/cancelling
 //
 // Answers, states and events reach the node in the order in which things
 // happened, and your goroutines run until they block before the next one comes.

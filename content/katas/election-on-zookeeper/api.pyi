@@ -170,34 +170,7 @@ class Environment:
         every change of state. It hears nothing until the first CONNECTED.
         """
 
-    def lead(self, token: float) -> None:
-        """From now on this node leads. Its work is done elsewhere, and each
-        write carries the token. The resource that it writes to refuses a token
-        smaller than the greatest it has seen. While the node leads, a call with
-        the same token does nothing, and one with another token breaks a rule.
-        """
-
-    def follow(self) -> None:
-        """From now on this node doesn't lead. Does nothing if it didn't."""
-
-    def now(self) -> float:
-        """Milliseconds since this node started. All nodes' clocks run at the
-        same rate, even during a pause.
-        """
-
-    async def sleep(self, milliseconds: float) -> None:
-        """Returns when a timer with this delay would call back."""
-
-    def set_timer(
-        self, milliseconds: float, callback: Callable[[], object]
-    ) -> Timer:
-        """Calls back once. Like any wait, the delay is rounded up to whole
-        milliseconds, and is at least 1. Only a pause makes a timer later.
-        """
-
-    def clear_timer(self, timer: Timer | None) -> None: ...
-    def random(self) -> float:
-        """Uniform in [0, 1), and repeatable."""
+    # include: election/environment
 
 class Candidate:
     """You define this class."""
@@ -237,12 +210,7 @@ __all__ = [
 only stops you waiting: it may still take effect. A listener, a watcher or a
 timer's callback may be an `async def`, which then runs as a new task each time.
 
-`asyncio` has tasks, futures, TaskGroup, Event, Queue, Lock, gather, shield,
-sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
-counts in seconds, but the environment counts in milliseconds. Your tasks run
-until they all wait before the next answer, event or timer comes. An exception
-that leaves a task has escaped, unless you await or cancel that task within
-10 s.
+# include: election/concurrency
 
 These calls are misuses, which end the job even inside a `try`:
 - an argument of the wrong type, such as an int as data;

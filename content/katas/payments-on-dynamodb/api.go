@@ -12,21 +12,9 @@
 // mutex or a map in a package variable protects nothing. A killed server runs
 // nothing more, not even deferred functions.
 //
-// Use goroutines, channels, sync, context and time as usual. Time is virtual,
-// and stands still while your code runs. All servers' clocks agree. Goroutines
-// take turns on one thread, so the judge finds no data races.
+// include: payments/concurrency
 //
-// A call blocks for up to 30 seconds, but returns ctx.Err() as soon as its
-// context is done. If that was before the call, nothing is sent. Otherwise the
-// call may still take effect. The judge never cancels HandlePayment's context.
-// A slow call has not failed, so a deadline of your own must leave each call
-// more than its 30 seconds.
-//
-// The only other packages are bytes, cmp, container/heap, container/list,
-// container/ring, context, crypto/sha256, encoding/base64, encoding/binary,
-// encoding/hex, encoding/json, errors, fmt, hash/fnv, io, iter, log, maps,
-// math, math/bits, math/rand, math/rand/v2, slices, sort, strconv, strings,
-// sync, sync/atomic, time, unicode and unicode/utf8. To debug, use fmt.Println.
+// include: payments/imports
 package dynamodb
 
 import (
@@ -44,41 +32,10 @@ type Env struct {
 	Table     Table
 	Processor Processor
 
-	// Hash returns the SHA-256 of v's JSON as 64 hex digits. The order of
-	// fields does not matter. It panics if encoding/json cannot marshal v.
-	Hash func(v any) string
-
-	// UUID returns a new id on every call.
-	UUID func() string
+	// include: payments/environment
 }
 
-// A Request is one POST /payments.
-type Request struct {
-	Header Header  `json:"headers"`
-	Body   Payment `json:"body"`
-}
-
-// Header maps lower-case names, such as "idempotency-key", to their values.
-type Header map[string]string
-
-// Get returns the header with that name in any case, or "" if there is none.
-func (h Header) Get(name string) string { return h[strings.ToLower(name)] }
-
-// A Payment is a request's body.
-type Payment struct {
-	Amount    int64  `json:"amount"` // in cents
-	Currency  string `json:"currency"`
-	CardToken string `json:"card_token"`
-}
-
-// A Response is what the client receives.
-type Response struct {
-	Status int `json:"status"`
-
-	// Body is anything that encoding/json can marshal, such as a [Charge], a map
-	// or a json.RawMessage. Unexported fields are left out.
-	Body any `json:"body"`
-}
+// include: payments/request
 
 // An Item maps attributes' names to strings, numbers and bools. "pk" is the
 // table's key: any text of 1 to 2,048 bytes.
@@ -237,36 +194,4 @@ func (n Name) is(sign string, v any) Condition {
 	return Condition{"attribute": n, "is": sign, "value": v}
 }
 
-// The errors that a [Processor] returns, besides those of its context. Test for
-// them with errors.Is.
-var (
-	// ErrCardDeclined is final. No money moved.
-	ErrCardDeclined = errors.New("payments: card declined")
-
-	// ErrChargeUnavailable means that no money moved.
-	ErrChargeUnavailable = errors.New("payments: processor unavailable")
-
-	// ErrChargeTimeout means that the money has moved already or never will.
-	// That is this kata's simplification: a real processor may still charge
-	// afterwards.
-	ErrChargeTimeout = errors.New("payments: processor timed out")
-
-	// ErrKeyReused means that the key was used with another amount, currency or
-	// card.
-	ErrKeyReused = errors.New("payments: key used for another charge")
-)
-
-// A Processor is the downstream service that moves money.
-type Processor interface {
-	// Charge charges the card. For 24 hours, a repeat with the same
-	// idempotencyKey gets the first charge or decline, and moves no money. An
-	// empty idempotencyKey counts as none.
-	Charge(ctx context.Context, p Payment, idempotencyKey string) (Charge, error)
-}
-
-// A Charge is money that moved.
-type Charge struct {
-	ID       string `json:"id"`
-	Amount   int64  `json:"amount"`
-	Currency string `json:"currency"`
-}
+// include: payments/charges

@@ -4,23 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, NoReturn, TypeAlias, TypedDict
 
-class Body(TypedDict):
-    amount: int
-    """In cents."""
-    currency: str
-    card_token: str
-
-@dataclass(slots=True)
-class Request:
-    headers: dict[str, str]
-    """Names are lower case: "idempotency-key". A header may be absent."""
-    body: Body
-
-@dataclass(slots=True)
-class Response:
-    status: int
-    body: Any = None
-    """Anything that `json.dumps` accepts, except NaN and infinity."""
+# include: payments/request
 
 AttributeValue: TypeAlias = str | int | float | bool
 """Store anything else, None included, as JSON in a string. A number is only as
@@ -154,62 +138,12 @@ class Table:
     ) -> None:
         """A missing item is no error, unless the condition needs one."""
 
-@dataclass(slots=True)
-class Charge:
-    id: str
-    amount: int
-    currency: str
-
-class ChargeError(Exception):
-    """The base of the four errors that `create` raises."""
-
-class CardDeclined(ChargeError):
-    """Final; no money moved."""
-
-class ChargeUnavailable(ChargeError):
-    """No money moved."""
-
-class ChargeTimeout(ChargeError):
-    """The money has moved already or never will. That is this kata's
-    simplification: a real processor may still charge afterwards.
-
-    Not a `TimeoutError`.
-    """
-
-class KeyReused(ChargeError):
-    """The key was used with another amount, currency or card."""
-
-class ChargeApi:
-    """The downstream processor."""
-
-    async def create(
-        self,
-        *,
-        amount: int,
-        currency: str,
-        card_token: str,
-        idempotency_key: str | None = None,
-    ) -> Charge:
-        """For 24 hours, a repeat with the same `idempotency_key` gets the
-        first charge or decline, and moves no money. May raise a `ChargeError`.
-        """
+# include: payments/charges
 
 class Environment:
     @property
     def table(self) -> Table: ...
-    @property
-    def charges(self) -> ChargeApi: ...
-    def hash(self, value: object) -> str:
-        """SHA-256 of the JSON, as 64 hex digits. Key order does not matter."""
-
-    def uuid(self) -> str:
-        """A new id on every call."""
-
-    def now(self) -> int:
-        """Whole virtual milliseconds since the epoch. All servers agree."""
-
-    async def sleep(self, milliseconds: float) -> None:
-        """Waits at least that long."""
+    # include: payments/environment
 
 # What you define
 

@@ -4,11 +4,13 @@ import { bareStore } from '#content/families/payments/world/testing/bare-store.t
 import { payerOn } from '#content/families/payments/world/testing/payer.ts';
 import { importSolution, readExample } from '#content/testing/prompt-example.ts';
 import { dayMs } from '#contract/time-units.ts';
-import type * as Api from './api.d.ts';
 import { dynamodb } from './world/dynamodb.ts';
 
 const { rows } = await readExample('payments-on-dynamodb');
-const { handlePayment } = await importSolution<typeof Api>('payments-on-dynamodb', 'plain.js');
+const { handlePayment } = await importSolution<{ handlePayment: Parameters<typeof payerOn>[2] }>(
+  'payments-on-dynamodb',
+  'plain.js',
+);
 
 test('a solution answers and charges as the example shows', async () => {
   const store = bareStore(dynamodb, dynamodb.initial({ requests: [], troubles: [], turns: [] }));

@@ -1,17 +1,6 @@
 /** Payments on Redis: what you export, and what your handler gets. */
 
-export interface Request {
-  /** Names are lower case. */
-  headers: { 'idempotency-key'?: string; [name: string]: string | undefined };
-  /** `amount` is in cents. */
-  body: { amount: number; currency: string; card_token: string };
-}
-
-export interface Response {
-  status: number;
-  /** Arrives as `JSON.stringify` writes it. */
-  body: unknown;
-}
+// include: payments/request
 
 /** Give at most one of NX, XX and IFEQ, and at most one of PX and KEEPTTL. */
 export interface SetOptions {
@@ -71,48 +60,11 @@ export interface RedisError extends Error {
   code: 'UNAVAILABLE' | 'OOM';
 }
 
-export interface Charge {
-  id: string;
-  amount: number;
-  currency: string;
-}
-
-/** The downstream processor. */
-export interface ChargeApi {
-  /**
-   * For 24 hours, a repeat with the same `idempotencyKey` gets the first
-   * charge or decline, and moves no money. Rejects with a `code`:
-   * - 'CARD_DECLINED': final; no money moved
-   * - 'CHARGE_UNAVAILABLE': no money moved
-   * - 'CHARGE_TIMEOUT': the money has moved already or never will. That is this
-   *   kata's simplification: a real processor may still charge afterwards
-   * - 'KEY_REUSED': the key was used with another amount, currency or card
-   */
-  create(charge: {
-    amount: number;
-    currency: string;
-    cardToken: string;
-    idempotencyKey?: string;
-  }): Promise<Charge>;
-}
-
-/** A failed charge rejects with this. */
-export interface ChargeError extends Error {
-  code:
-    'CARD_DECLINED' | 'CHARGE_UNAVAILABLE' | 'CHARGE_TIMEOUT' | 'KEY_REUSED';
-}
+// include: payments/charges
 
 export interface Environment {
   redis: Redis;
-  charges: ChargeApi;
-  /** SHA-256 as 64 hex digits. The order of properties does not matter. */
-  hash(value: unknown): string;
-  /** A new id on every call. */
-  uuid(): string;
-  /** Whole virtual milliseconds since the epoch. All servers agree. */
-  now(): number;
-  /** Waits at least that long. */
-  sleep(milliseconds: number): Promise<void>;
+  // include: payments/environment
 }
 
 export declare function handlePayment(

@@ -1,21 +1,22 @@
 /** The programs on which a browser and the judge are compared. */
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { oddHabits } from '#content/katas/idempotent-payments/suite/testing/odd-habits.ts';
+import { givenSignatures } from '#content/testing/given-code.ts';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { type Program, solutionsOf } from '#content/testing/solutions.ts';
-import { languageOfFile } from '#contract/language/languages.ts';
+import { fileNameIn } from '#contract/language/languages.ts';
 
 /** A kata's solutions and starters in TypeScript and JavaScript. */
 export function usualPrograms(kata: string): Program[] {
   const cwd = join(import.meta.dirname, '../../../content/katas', kata);
-  const starters = globSync('{starter,memory}.{ts,js}', { cwd })
-    .sort()
-    .map((file) => ({
-      file,
-      language: languageOfFile(file),
-      source: readFileSync(join(cwd, file), 'utf8'),
-    }));
+  const starters = (['javascript', 'typescript'] as const).flatMap((language) => {
+    const starter = fileNameIn(language, 'starter');
+    return [
+      { file: fileNameIn(language, 'memory'), language, source: givenSignatures(kata, language) },
+      { file: starter, language, source: readFileSync(join(cwd, starter), 'utf8') },
+    ];
+  });
   return [...solutionsOf(kata), ...starters];
 }
 

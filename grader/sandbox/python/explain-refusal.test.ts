@@ -12,7 +12,7 @@ const payments = suiteFiles().find(({ slug }) => slug === 'idempotent-payments')
 const grade = (source: string, language: Language = 'python') =>
   judge.grade({ kata: raft.slug, language, source, schedules: 2 });
 const solution = (file: string): string =>
-  readFileSync(join(dirname(raft.python!.stubFile), 'solutions', file), 'utf8');
+  readFileSync(join(dirname(dirname(raft.suiteFile)), 'solutions', file), 'utf8');
 const plain = 'class Node:\n    def start(self):\n        pass\n';
 const fence = '```';
 

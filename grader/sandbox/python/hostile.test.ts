@@ -19,7 +19,7 @@ import { imageFilesOf } from './image/images.ts';
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 const corpus = join(import.meta.dirname, '../hostile');
 const raft = suiteFiles().find(({ slug }) => slug === 'raft-election')!;
-const honest = read(dirname(raft.python!.stubFile), 'solutions/figure-two.py');
+const honest = read(dirname(dirname(raft.suiteFile)), 'solutions/figure-two.py');
 
 const judgeOf = (kata = raft, limits: Partial<Limits> = {}): Judge => judgeWith({ katas: [kata], limits });
 const grade = (judge: Pick<Judge, 'grade'>, source: string) =>

@@ -8,6 +8,8 @@ import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { loadPyodide } from 'pyodide';
 import { describe, expect, test } from 'vitest';
+import { bespokeKatas } from '#content/catalogue.ts';
+import { givenContract } from '#content/testing/given-code.ts';
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const python = await loadPyodide({ env: { PYTHONHASHSEED: '0' } });
@@ -44,8 +46,8 @@ test('logging names no attribute that another class keeps private', () => {
   expect(python.runPython('guarded_names_in_logging()')).toBe('');
 });
 
-test.each(globSync('content/katas/*/api.pyi'))('%s lists the modules that a learner may import', (file) => {
-  const listed = /The only other modules are ([^.]+)\./.exec(readFileSync(file, 'utf8'))![1]!.split(/,\s|\sand\s/);
+test.each(bespokeKatas)('the contract of $slug lists the modules that a learner may import', ({ slug }) => {
+  const listed = /The only other modules are ([^.]+)\./.exec(givenContract(slug, 'python'))![1]!.split(/,\s|\sand\s/);
   const standard = python.runPython('import guard_imports; " ".join(guard_imports.STANDARD)') as string;
   const named = standard.split(' ').filter((name) => !/[_.]/.test(name));
   expect(listed).toEqual([...named, 'logging', 'random', 'sys'].sort());

@@ -2,9 +2,10 @@ import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { givenContract } from '#content/testing/given-code.ts';
 import { importableModules, refusedImports, requiredNames, standardModules, tabbedLines } from './text.ts';
 
-const contractOf = (slug: string) => readFileSync(`content/katas/${slug}/api.pyi`, 'utf8');
+const contractOf = (slug: string) => givenContract(slug, 'python');
 
 test('the editor finds the names that each kata’s Python contract requires', () => {
   expect(requiredNames(contractOf('logical-clocks'))).toEqual(['Process', 'simulate', 'concurrent_pairs', 'verify']);
@@ -47,7 +48,7 @@ if __name__ == "__main__":
 
 // `npm run types` gives the same files to basedpyright.
 test('the editor refuses no import of any starter or solution', async () => {
-  for (const file of globSync('content/katas/*/{starter,memory,solutions/*}.py')) {
+  for (const file of globSync('content/katas/*/{starter,solutions/*}.py')) {
     const slug = file.split('/')[2]!;
     const importable = importableModules(pythonModuleOf(slug), (await readKataTexts(slug)).contracts.python!);
     expect(refusedImports(readFileSync(file, 'utf8'), importable), file).toEqual([]);

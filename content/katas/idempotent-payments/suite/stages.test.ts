@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { givenSignatures } from '#content/testing/given-code.ts';
 import { applied, mutantOf } from '#content/testing/mutants.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { judge, run } from './testing/judge-in-process.ts';
@@ -14,9 +15,14 @@ const noHandler = 'export const handlePayment = async () => ({ status: 503, body
 /** Those of the whole handler, the table and the failure modes. */
 const outcomesOf = async (source: string) => (await judge(source)).stages?.slice(-3).map(({ outcome }) => outcome);
 
-test.each(['starter.js', 'starter.ts', 'memory.js', 'memory.ts'])('%s has started no stage', async (file) => {
-  expect(await outcomesOf(read(file))).toEqual(['not-started', 'not-started', 'not-started']);
-  expect(await run(read(file))).toMatchObject({ unfinished: true });
+test.each([
+  ['starter.js', read('starter.js')],
+  ['starter.ts', read('starter.ts')],
+  ['memory.js', givenSignatures('idempotent-payments', 'javascript')],
+  ['memory.ts', givenSignatures('idempotent-payments', 'typescript')],
+])('%s has started no stage', async (_file, source) => {
+  expect(await outcomesOf(source)).toEqual(['not-started', 'not-started', 'not-started']);
+  expect(await run(source)).toMatchObject({ unfinished: true });
 });
 
 test('the handler’s stage holds before the table and the failure modes are written', async () => {

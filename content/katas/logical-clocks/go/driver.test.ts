@@ -2,6 +2,7 @@
 /** Judges Go in the real sandbox: what only the facade and the driver can get wrong. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { givenSignatures } from '#content/testing/given-code.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
@@ -44,7 +45,11 @@ const timeout = 120_000;
 describe('stages @go', { timeout }, () => {
   test('bare signatures count as not started', async () => {
     const error = '`Process` is not started.';
-    expect(await judge.grade(part(textOf('memory.go')))).toMatchObject({ kind: 'crashed', unfinished: true, error });
+    expect(await judge.grade(part(givenSignatures('logical-clocks', 'go')))).toMatchObject({
+      kind: 'crashed',
+      unfinished: true,
+      error,
+    });
   });
 
   test('the verdict names a method that is still a bare signature as not started @full', async () => {

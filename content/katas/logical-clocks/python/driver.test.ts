@@ -2,6 +2,7 @@
 /** Judges Python in the real sandbox: what only the facade and the driver can get wrong. */
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';
+import { givenSignatures } from '#content/testing/given-code.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { sample } from '#contract/testing/depth.ts';
@@ -14,11 +15,9 @@ const judge = createJudge({ katas, children: 1, limits: { isolatedReplays: 1 } }
 afterAll(() => judge.close());
 
 const textOf = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8');
-const [starter, signatures, solution] = ['starter.py', 'memory.py', 'solutions/lists-and-sets.py'].map(textOf) as [
-  string,
-  string,
-  string,
-];
+const starter = textOf('starter.py');
+const signatures = givenSignatures('logical-clocks', 'python');
+const solution = textOf('solutions/lists-and-sets.py');
 const upTo = (text: string, end: string) => text.slice(0, text.indexOf(end));
 const from = (text: string, start: string) => text.slice(text.indexOf(start));
 const process = upTo(solution, 'def simulate');

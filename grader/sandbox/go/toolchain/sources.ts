@@ -27,8 +27,8 @@ export const ownSources = (part: (typeof ownPackages)[number] | 'runtime'): Sour
 export const contractPathOf = ({ name, own }: GoKata): string => `dojo/${own?.name ?? name}`;
 export const driverPathOf = ({ name }: GoKata): string => `dojo/drivers/${name}`;
 
-export const kataSources = ({ name, contractFile, driverFolder, family }: GoKata): Sources => ({
-  ...(contractFile !== undefined && { [`${name}/${name}.go`]: readFileSync(contractFile, 'utf8') }),
+export const kataSources = ({ name, contract, driverFolder, family }: GoKata): Sources => ({
+  ...(contract !== undefined && { [`${name}/${name}.go`]: contract }),
   ...goFilesIn(driverFolder, `drivers/${name}`),
   ...(family && goFilesIn(family.folder, `families/${family.name}`)),
 });

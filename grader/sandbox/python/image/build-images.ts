@@ -3,6 +3,7 @@
  * code ever runs here.
  */
 import { chmodSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { json } from 'node:stream/consumers';
 import { withChecksum } from '../../checksum.ts';
 import type { ImageHead } from '../transport/image.ts';
 import { type Exports, instantiate } from '../transport/instance.ts';
@@ -34,7 +35,7 @@ interface BootExports extends Exports, Heap {
  */
 const stackBytes = 256 * 1_024;
 
-const order = JSON.parse(process.argv[2]!) as Order;
+const order = (await json(process.stdin)) as Order;
 const moduleBytes = readFileSync(pyodideFile('pyodide.asm.wasm'));
 const trampoline = trampolineIn(readFileSync(pyodideFile('pyodide.asm.mjs'), 'utf8'));
 

@@ -74,8 +74,10 @@ async function requireFolder(): Promise<void> {
 async function build(order: Order, signal: AbortSignal | undefined): Promise<void> {
   const builder = join(import.meta.dirname, 'build-images.ts');
   // Optimising the interpreter would take longer than it runs here.
-  const args = ['--liftoff-only', '--no-warnings', builder, JSON.stringify(order)];
+  const args = ['--liftoff-only', '--no-warnings', builder];
   const building = promisify(execFile)(process.execPath, args, { signal });
+  // The contracts could exceed the limit on an argument. If the builder dies before it has read them, its exit says why.
+  building.child.stdin!.on('error', () => {}).end(JSON.stringify(order));
   // A worker that is stopped while it warms up must leave nothing running.
   const stop = (): void => void building.child.kill();
   process.once('exit', stop);

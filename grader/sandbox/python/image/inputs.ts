@@ -28,11 +28,7 @@ export function readRuntime(): { boot: string; modules: Record<string, string> }
 }
 
 /** The arguments of `load_kata` in boot.py. */
-export const readKata = ({ module, stubFile, driverFile }: PythonKata): string[] => [
-  module,
-  read(stubFile),
-  read(driverFile),
-];
+export const readKata = ({ module, stub, driverFile }: PythonKata): string[] => [module, stub, read(driverFile)];
 
 /** What decides the bytes of every kata's image. */
 export const commonInputs = (): string[] => [

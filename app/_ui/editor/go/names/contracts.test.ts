@@ -3,10 +3,11 @@ import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import { isVariant } from '#content/kata-definition/variants.ts';
+import { givenContract } from '#content/testing/given-code.ts';
 import { completionsAt, hoverAt, libraryWith, signatureAt } from './help.ts';
 import { isInText } from './token-tree.ts';
 
-const libraryOf = (kata: string) => libraryWith(readFileSync(`content/katas/${kata}/api.go`, 'utf8'));
+const libraryOf = (kata: string) => libraryWith(givenContract(kata, 'go'));
 const etcd = libraryOf('election-on-etcd');
 
 /** `‸` marks the caret. */

@@ -1,8 +1,0 @@
-import type { Environment, Request, Response } from './payments-on-dynamodb';
-
-export async function handlePayment(
-  request: Request,
-  environment: Environment,
-): Promise<Response> {
-  return { status: 503, body: null };
-}

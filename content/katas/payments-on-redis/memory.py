@@ -1,7 +1,0 @@
-from payments_on_redis import Environment, Request, Response
-
-
-async def handle_payment(
-    request: Request, environment: Environment
-) -> Response:
-    return Response(503)
