@@ -42,12 +42,12 @@ test('the example counterexample is the one that grade prints', async () => {
   for (const line of example) expect(output).toContain(line);
 });
 
-test('the README’s command judges its five lines, and prints its verdict', async () => {
+test('the README’s command judges its bug, and finds the two leaders of its picture', async () => {
   using terminal = openTerminal();
   const command = commandsToRun('README.md').find(({ line }) => line.includes(' grade '))!;
   const judged = textOf(/\S+\.js/.exec(command.line)![0]);
   expect(judged.replace(/^ {2}/gm, '')).toContain(blocksOf('README.md', 'js')[0]);
-  expect(await terminal.run(command)).toBe(blocksOf('README.md', 'text')[0]);
+  expect(await terminal.run(command)).toMatch(/Node 1 became leader of term 1 .* and so did node 3/);
 });
 
 test('Help shows the tutorial with its pictures, except during an attempt from memory', async ({

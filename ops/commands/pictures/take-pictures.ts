@@ -23,7 +23,7 @@ const look = { viewport: { width: 1360, height: 800 }, locale: 'en-GB', reducedM
 const permissions = ['clipboard-read', 'clipboard-write'];
 /** In pixels, for a picture of a part of a page. */
 const partMargin = 12;
-const partHeightMax = 519;
+const verdictHeightMax = 519;
 
 export const takePictures = (order: Order): Promise<void> =>
   withMeasuredSite(order.log, (site) => walk(site, order), ['web', 'worker']);
@@ -60,12 +60,13 @@ async function save(page: Page, part: Locator | void, file: string): Promise<str
   const box = part && (await part.boundingBox());
   // A panel has its own padding, and a margin would show slivers of its neighbours.
   const margin = part && (await part.getAttribute('role')) === 'tabpanel' ? 0 : partMargin;
+  const isVerdict = part && (await part.getAttribute('data-verdict')) !== null;
   const clip = box
     ? {
         x: box.x - margin,
         y: box.y - margin,
         width: box.width + 2 * margin,
-        height: Math.min(partHeightMax, box.height) + 2 * margin,
+        height: (isVerdict ? Math.min(verdictHeightMax, box.height) : box.height) + 2 * margin,
       }
     : undefined;
   const { size } = await sharp(await page.screenshot({ animations: 'disabled', clip }))

@@ -73,6 +73,16 @@ export const tours: readonly Tour[] = [
   {
     as: 'newcomer',
     stops: {
+      async map(page) {
+        await page.setViewportSize({ width: 1360, height: 1600 });
+        await page.goto('/');
+        return page.locator('[aria-labelledby=map]');
+      },
+    },
+  },
+  {
+    as: 'newcomer',
+    stops: {
       async 'tutorial-home'(page) {
         await page.goto('/');
       },
@@ -92,7 +102,6 @@ export const tours: readonly Tour[] = [
   {
     as: 'newcomer',
     stops: {
-      opening: (page) => openAtStep(page, 'raft-election', 6),
       async viewer(page) {
         // Practice would draw a first verdict's counterexample in blue.
         await page.goto('/katas/raft-election?start=timed', { waitUntil: 'networkidle' });
@@ -101,6 +110,10 @@ export const tours: readonly Tour[] = [
         const verdict = await submit(page, 'Step through');
         await verdict.getByText('Step through').first().click();
         await page.locator('.picture-sheet').waitFor();
+      },
+      async 'two-leaders'(page) {
+        await page.keyboard.press('End');
+        return page.locator('.picture-sheet');
       },
       async replay(page) {
         await page.getByText('Back to my code').click();
