@@ -62,7 +62,8 @@ export interface Kata {
   explanation?: ExplanationTask;
   /**
    * Whether the completion standard covers it. Standings are recomputed from learners' work, so turning this on takes
-   * completion away from everyone who has it: see docs/develop/adding-content.md.
+   * completion away from everyone who has it, though issued records stay. It also needs the next free `requirement`,
+   * and Python, or nobody can become Fluent.
    */
   required: boolean;
   /**

@@ -81,10 +81,10 @@ test('only the table of formats names commits, and each of them once', () => {
   );
 });
 
-test('the manual has at most 33 pages and 40,500 words, with the README', () => {
+test('the manual has at most 33 pages and 38,000 words, with the README', () => {
   const counted = ['README.md', ...manual];
   expect(counted.length).toBeLessThanOrEqual(33);
-  expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(40_500);
+  expect(counted.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(38_000);
 });
 
 test('the README shows the register’s whole suite, apart from its named mistakes', () => {

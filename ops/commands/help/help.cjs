@@ -1,7 +1,7 @@
 /** Answers `--help`. It runs on the machine's own Node, before anything is installed, so it imports no library. */
 'use strict';
 const { scripts } = require('../../../package.json');
-const { usages } = require('./usages.cjs');
+const { forContributors, usages } = require('./usages.cjs');
 
 /**
  * @typedef {object} Call
@@ -12,15 +12,16 @@ const { usages } = require('./usages.cjs');
  */
 
 /** @param {Call} call */
-function helpText({ typed, usage: { takes, does, options = {}, exits } }) {
+function helpText({ name, typed, usage: { takes, does, options = {}, exits } }) {
   const names = Object.keys(options);
-  const width = Math.max(...names.map((name) => name.length));
-  const words = [typed, takes, names.some((name) => name.startsWith('--')) && '[OPTIONS]'];
+  const width = Math.max(...names.map((option) => option.length));
+  const words = [typed, takes, names.some((option) => option.startsWith('--')) && '[OPTIONS]'];
   const paragraphs = [
     `Usage: ${words.filter(Boolean).join(' ').replace(/ --$/, '')}`,
     `${does[0].toUpperCase()}${does.slice(1)}.`,
-    names.map((name) => `  ${name.padEnd(width)}  ${options[name]}`).join('\n'),
+    names.map((option) => `  ${option.padEnd(width)}  ${options[option]}`).join('\n'),
     exits && `Exit codes: ${exits}.`,
+    name in forContributors && 'This command is for developers. What it has gained since 0.5.0 may change or go.',
   ];
   return paragraphs.filter(Boolean).join('\n\n');
 }

@@ -42,6 +42,11 @@ it.each(Object.keys(commands))('the package’s command %s answers --help with i
   expect(npx(`${name} --help`)).toMatch(new RegExp(`^Usage: npx quorum-dojo ${name}\\s`));
 });
 
+it('only a developer’s command warns that its new options may change', () => {
+  expect(run(`${scripts.bench} --help`)).toContain('This command is for developers.');
+  expect(run(`${scripts.grade} --help`)).not.toContain('developers');
+});
+
 it('a command answers -h too, even among other arguments', () => {
   expect(run(`${scripts.restore} dojo.gz -h --wrong`)).toContain('--without-checksum');
   expect(npx('start web -h --port none')).toMatch(/--port N[^]+--data DIR/);
