@@ -32,7 +32,8 @@ test('no learner sees a line that stands for shared text', () => {
 test('a contract takes its language’s block from its family, and names a block that is missing', () => {
   const content = mkdtempSync(join(tmpdir(), 'quorum-dojo-contract-'));
   onTestFinished(() => rmSync(content, { recursive: true }));
-  const [kata, family] = [join(content, 'katas/toy'), join(content, 'families/toys')];
+  const kata = join(content, 'katas/toy');
+  const family = join(content, 'families/toys');
   for (const directory of [kata, family]) mkdirSync(directory, { recursive: true });
   const shared = '## clocks\n\n```go\nother\n```\n\n## clock\n\n```ts\n  now(): "$&";\n```\n';
   writeFileSync(join(family, 'contracts.md'), shared);

@@ -58,9 +58,10 @@ async function save(page: Page, part: Locator | void, file: string): Promise<str
     document.fonts.ready.then(() => new Promise((idle) => requestIdleCallback(idle, { timeout: 2000 }))),
   );
   const box = part && (await part.boundingBox());
+  const is = (selector: string) => part?.evaluate((element, text) => element.matches(text), selector);
   // A panel has its own padding, and a margin would show slivers of its neighbours.
-  const margin = part && (await part.getAttribute('role')) === 'tabpanel' ? 0 : partMargin;
-  const isVerdict = part && (await part.getAttribute('data-verdict')) !== null;
+  const margin = (await is('[role=tabpanel], .pane')) ? 0 : partMargin;
+  const isVerdict = await is('[data-verdict]');
   const clip = box
     ? {
         x: box.x - margin,

@@ -113,7 +113,7 @@ export const tours: readonly Tour[] = [
       },
       async 'two-leaders'(page) {
         await page.keyboard.press('End');
-        return page.locator('.picture-sheet');
+        return page.getByRole('region', { name: 'Execution diagram' });
       },
       async replay(page) {
         await page.getByText('Back to my code').click();
