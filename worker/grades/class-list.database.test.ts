@@ -1,3 +1,4 @@
+// @slow
 /** The class list: sections from the first click, zeros for those who never click, and who has dropped the course. */
 import { describe, expect, test, vi } from 'vitest';
 import { matchesByAddress } from '#contract/roster/matches.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** Submissions in Canvas, the last zeros, refusals that end the retries, and the next term. */
 import { describe, expect, test, vi } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';

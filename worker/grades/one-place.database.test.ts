@@ -1,3 +1,4 @@
+// @slow
 /** In a linked cohort, one person has one account that sits its exams and earns its grades. */
 import { describe, expect, test, vi } from 'vitest';
 import HomePage from '#app/(learn)/(home)/page.tsx';

@@ -1,3 +1,4 @@
+// @slow
 /** How exams and cohorts share the judge. turns.database.test.ts has the order within one. */
 import { describe, expect, it } from 'vitest';
 import { budgetMs } from '#contract/job/budget.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** What a learner gets of their cohort's own kata before it opens, and between their exam's end and everybody's. */
 import { expect, it, vi } from 'vitest';
 import SettingsPage from '#app/(account)/settings/page.tsx';

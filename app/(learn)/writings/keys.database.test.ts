@@ -1,3 +1,4 @@
+// @slow
 /** When homework's key opens, and what a text that was written after it earns. */
 import { expect, it, vi } from 'vitest';
 import ReviewPage from '#app/(teach)/reviews/[id]/page.tsx';

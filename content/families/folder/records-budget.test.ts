@@ -68,7 +68,7 @@ describe('JavaScript', () => {
     expect(verdict).not.toHaveProperty('remarks');
   });
 
-  test('a wrong program with 130,000 events in one execution gets its rule’s verdict', async () => {
+  test('a wrong program with 130,000 events in one execution gets its rule’s verdict @full', async () => {
     const start = 'for (let one = 0; one < 200; one++) env.send(env.id, 0);';
     const verdict = await grade(
       node({
@@ -100,7 +100,7 @@ describe('JavaScript', () => {
   });
 
   // Old keys are garbage that fills the whole heap, so the process needs its margin even beside a small budget.
-  test('a wrong program whose data is in its keys gets its rule’s verdict', async () => {
+  test('a wrong program whose data is in its keys gets its rule’s verdict @full', async () => {
     const receive = `const hops = Object.values(message)[0];
       if (hops < 450) env.send(from, { [String(hops).padEnd(9_000)]: hops + 1, ...wide(hops) });`;
     const source = `${node({ start: 'env.send(env.id, { a: 0 });', receive, answer: 1 })}
@@ -233,7 +233,7 @@ describe.each([
   const grade = (source: string) => judges.large.grade({ ...request(language, source), schedules: 1 });
 
   // Go encodes all that data in each of 16 executions, which takes two minutes on a busy machine.
-  test('a wrong program that sends and saves 160 MB in all gets its rule’s verdict', { timeout: 600_000 }, async () => {
+  test('a wrong program that sends and saves 160 MB in all gets its rule’s verdict @full', { timeout: 600_000 }, async () => {
     expect(await grade(wholeLog)).toMatchObject(brokeItsRule);
   });
 

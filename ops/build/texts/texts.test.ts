@@ -1,3 +1,4 @@
+// @slow
 /** Makes a teacher's mistakes in a copy of the real texts. */
 import { cpSync, globSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

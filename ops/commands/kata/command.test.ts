@@ -89,7 +89,7 @@ test('a wrong solution gets its sentence, and a command that repeats it, even in
   expect(kata.run('grade', folder!, file!, '--replay', 'verdict.json').stdout).toContain('this schedule breaks a rule');
 });
 
-test('a replay asks for the folder if another suite than our later kata’s gave the verdict', () => {
+test('a replay asks for the folder if another suite than our later kata’s gave the verdict @full', () => {
   using kata = someKata('paxos');
   const ours = join(import.meta.dirname, '../../../content/katas/paxos/cheats');
   const cheat = join(
@@ -156,7 +156,7 @@ test('a solution that passes gets its CPU time and its peak memory', () => {
   expect(status).toBe(0);
 });
 
-test('a folder in other letter case is checked and graded, and a cheat that was never read only warns', () => {
+test('a folder in other letter case is checked and graded, and a cheat that was never read only warns @full', () => {
   using kata = someKata();
   for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
   cpSync(join(kata.folder, 'solutions'), join(kata.folder, 'Cheats'), { recursive: true });

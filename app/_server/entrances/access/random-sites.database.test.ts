@@ -1,3 +1,4 @@
+// @slow
 /** Works out each person's role towards each piece of work from plain data, and holds the reads to the access table. */
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { addresses } from '#contract/access/addresses.ts';

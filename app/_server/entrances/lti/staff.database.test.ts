@@ -1,3 +1,4 @@
+// @slow
 /** Whom a platform calls staff, and what Canvas's other people meet. */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test, vi } from 'vitest';

@@ -1,3 +1,4 @@
+// @slow
 /** Whom a launch signs in, with which role, and where it leads. */
 import { describe, expect, test, vi } from 'vitest';
 import { hourMs, minuteMs } from '#contract/time-units.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** Resits and make-ups that ask another kata than their exam's. */
 import { expect, it, vi } from 'vitest';
 import { loadHome } from '#app/(learn)/(home)/_home/state/load-home.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** What an exam on an own kata shows after the hall, and who decides that. */
 import { expect, it, vi } from 'vitest';
 import HomePage from '#app/(learn)/(home)/katas/page.tsx';

@@ -1,3 +1,4 @@
+// @slow
 import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { folderKatas } from '#content/catalogue.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** SQL skips submissions for speed. On seeded random work, it must agree with the pure rules on all rows. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @slow
 /** What rules and budgets see of a scene's costs, and what a goal earns. */
 import { expect, test } from 'vitest';
 import { earnsShare } from '#contract/verdict/stages.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** The judge respects a kata's groups in every schedule, and while it shrinks. */
 import { expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** Scenes: as an author writes them, as workloads, in steps and in Run. */
 import { expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** The property that a value arrives equal, or as the contract says, or else with its change named. */
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @slow
 /** An assignment's regrade, as instructors and learners see it. Its results are stored, without the judge. */
 import { expect, it, vi } from 'vitest';
 import HomePage from '#app/(learn)/(home)/page.tsx';
