@@ -19,7 +19,7 @@ const withColdJudge = `
       : next(url, context),
   });`;
 
-it('a worker ends attempts although its sandbox never warms up', async ({ onTestFinished }) => {
+it('a worker ends attempts and reports that it is alive, although its sandbox never warms up', async ({ onTestFinished }) => {
   const { id } = await timed();
   const execArgv = ['--import', `data:text/javascript,${encodeURIComponent(withColdJudge)}`];
   const worker = fork(new URL('main.ts', import.meta.url), { execArgv });
@@ -29,7 +29,9 @@ it('a worker ends attempts although its sandbox never warms up', async ({ onTest
     await exited;
   });
   await eventually(async () => {
-    expect(await database().worker.findMany()).toMatchObject([{ warm: false }]);
+    const workers = await database().worker.findMany();
+    expect(workers).toMatchObject([{ warm: false }]);
+    expect(workers[0]!.seenAt.getTime()).toBeGreaterThan(workers[0]!.startedAt.getTime());
     expect(await database().attempt.findUnique({ where: { id } })).toMatchObject({ end: 'expired' });
   });
 });

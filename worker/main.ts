@@ -151,7 +151,8 @@ async function start(): Promise<void> {
   await retrying(() => boss.start());
   await retrying(() => heartbeat.beat());
   seedKey.resolve(await retrying(() => readSeedKey(database)));
-  // Deadlines need no sandbox, whose children may take minutes to warm up on a busy machine.
+  // These need no sandbox, whose children may take minutes to warm up on a busy machine.
+  every(beatMs, () => heartbeat.beat());
   every(deadlinesMs, () => sweepDeadlines(context, stopping.signal));
   every(lapsedMs, () => retryLapsed(reader, boss));
   await buryDeadLetters(boss, store, alert);
@@ -180,7 +181,6 @@ async function start(): Promise<void> {
   };
   const catchUp = (): void => [inspections.lookNow, tasks.lookNow, lookNow].forEach((look) => look());
   await retrying(() => boss.getDb().listen!(jobChannel, hear, catchUp));
-  every(beatMs, () => heartbeat.beat());
   every(abandonedMs, () => store.handBackAbandoned());
   every(netMs, findLost);
   every(rejudgeMs, () => rejudgeDue(context));

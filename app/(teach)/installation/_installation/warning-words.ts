@@ -46,8 +46,12 @@ export function warningWords(warning: Warning): WarningWords {
       return {
         title: warning.starting ? 'The worker is still starting' : 'No worker is running',
         detail: `Nothing is being judged. ${counted(warning.waiting, 'job is', 'jobs are')} waiting, and none will be lost.`,
-        fix: 'The log says why. If your workers run apart from the site, start one:',
-        command: commandLine('start', 'worker'),
+        ...(warning.starting
+          ? { fix: 'Wait while it prepares its sandboxes. On a busy machine, that can take some minutes.' }
+          : {
+              fix: 'The log says why. If your workers run apart from the site, start one:',
+              command: commandLine('start', 'worker'),
+            }),
       };
     case 'no-worker-for':
       return {
