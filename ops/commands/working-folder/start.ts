@@ -123,7 +123,7 @@ function welcome(folder: string, { slug, title }: Handout, language: TerminalLan
   return [
     `Started “${shownTitle(title)}” in ${name}. Read ${taskFile}, and write ${solutionFile(language)}.`,
     ...(isLocalLanguage(language)
-      ? [`${name} runs on this machine, without a sandbox, and earns no points on a site.`]
+      ? [`${name} runs on this machine, without a sandbox, and you cannot submit it to a site.`]
       : []),
     '',
     isOwn ? 'Only your site can judge this kata:' : 'For your first step, and after each change:',
