@@ -19,7 +19,9 @@ const withColdJudge = `
       : next(url, context),
   });`;
 
-it('a worker ends attempts and reports that it is alive, although its sandbox never warms up', async ({ onTestFinished }) => {
+it('a worker ends attempts and reports that it is alive, although its sandbox never warms up', async ({
+  onTestFinished,
+}) => {
   const { id } = await timed();
   const execArgv = ['--import', `data:text/javascript,${encodeURIComponent(withColdJudge)}`];
   const worker = fork(new URL('main.ts', import.meta.url), { execArgv });
