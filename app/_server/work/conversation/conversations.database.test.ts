@@ -175,6 +175,20 @@ it('a submission takes 100 comments from all cohorts, and then only answers to w
   expect((await seenBy(learner))!.flatMap(({ comments }) => comments)).toHaveLength(101);
 });
 
+// This precedes the tests of streams, because a closed stream still finishes its read, which would be counted.
+it('one statement lists a cohort’s help requests, oldest first and without removed accounts', async () => {
+  const { learner, instructor, cohort, submission, write, waiting } = await someClass();
+  await write(learner, 'First', { place: step(0) });
+  await write(learner, `\u202eSecond ${'long '.repeat(100)}`);
+  const [first, second] = await listOpenRequests(asViewer(instructor), asCohort(cohort));
+  expect(first?.href).toBe(`/submissions/${submission}/executions/some-rule?at=0&comments`);
+  expect(second?.question).toMatch(/^⟨U\+202E⟩Second .{100,140}…$/);
+  // The other reads the viewer's hidings, which a page reads only once.
+  expect(await statementsOf(waiting)).toHaveLength(2);
+  await database().account.update({ where: { id: learner.id }, data: { removedAt: new Date() } });
+  expect(await waiting()).toEqual([]);
+});
+
 it('a stream reads no comment again while nothing changes', async () => {
   const { learner, submission, write } = await someClass();
   await write(learner, 'Why?');
@@ -294,17 +308,4 @@ it('the site streams a question to the instructor’s page, and the answer to th
   const watched = statesOf(await attemptEvents(sessionFor(instructor), attempt, request));
   expect(await watched.next()).not.toHaveProperty('unread');
   await Promise.all([page.close(), desk.close(), watched.close()]);
-});
-
-it('one statement lists a cohort’s help requests, oldest first and without removed accounts', async () => {
-  const { learner, instructor, cohort, submission, write, waiting } = await someClass();
-  await write(learner, 'First', { place: step(0) });
-  await write(learner, `\u202eSecond ${'long '.repeat(100)}`);
-  const [first, second] = await listOpenRequests(asViewer(instructor), asCohort(cohort));
-  expect(first?.href).toBe(`/submissions/${submission}/executions/some-rule?at=0&comments`);
-  expect(second?.question).toMatch(/^⟨U\+202E⟩Second .{100,140}…$/);
-  // The other reads the viewer's hidings, which a page reads only once.
-  expect(await statementsOf(waiting)).toHaveLength(2);
-  await database().account.update({ where: { id: learner.id }, data: { removedAt: new Date() } });
-  expect(await waiting()).toEqual([]);
 });
