@@ -13,8 +13,12 @@ import { judgedFolder } from './judged-folder.ts';
 import { readContract } from './read-code.ts';
 import { readWording } from './read-vocabulary.ts';
 
-/** Every kata that accepts code, as `createJudge` takes them. */
-export const suiteFiles = (): JudgedKata[] =>
+let kept: JudgedKata[] | undefined;
+
+/** Every kata that accepts code, as `createJudge` takes them. It is read once, because that parses every lesson. */
+export const suiteFiles = (): JudgedKata[] => (kept ??= readSuiteFiles());
+
+const readSuiteFiles = (): JudgedKata[] =>
   judgedKatas.map(({ slug, schedules, fromMemory, languages }) => {
     const home = join(import.meta.dirname, '../katas', slug);
     const description = findDescription(slug);
