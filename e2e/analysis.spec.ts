@@ -106,7 +106,7 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
   });
 });
 
-test('practice warns before it shows the key, and a wrong timed analysis leads to another incident', async ({
+test('practice warns before it shows the key, and a wrong timed analysis leads to another incident @full', async ({
   signedIn: page,
 }) => {
   await page.goto(desk);

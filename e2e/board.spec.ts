@@ -1,4 +1,4 @@
-// @slow
+// @full
 import { randomUUID } from 'node:crypto';
 import type { Locator, Page } from '@playwright/test';
 import { dayMs } from '#contract/time-units.ts';

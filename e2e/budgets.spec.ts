@@ -1,4 +1,4 @@
-/** A kata with goals and budgets, from its upload to a pass. @slow */
+/** A kata with goals and budgets, from its upload to a pass. @full */
 import { zipSync } from 'fflate';
 import { thriftyFolder } from '#domain/kata/testing/thrifty-kata.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

@@ -1,4 +1,4 @@
-/** What an author writes in a kata's texts, from the check's report to a learner's page. @slow */
+/** What an author writes in a kata's texts, from the check's report to a learner's page. @full */
 import { zipSync } from 'fflate';
 import { svg } from '#content/folder-files/testing/pictures.ts';
 import { zebraFolder } from '#domain/kata/testing/own-kata.ts';

@@ -37,7 +37,7 @@ async function openLesson(page: Page, slug: string) {
   return { titles, workbench, verdict, step, submit, announced: page.locator('[data-announced]') };
 }
 
-test('a beginner builds Raft step by step, and sees red only for a step that they tried', async ({
+test('a beginner builds Raft step by step, and sees red only for a step that they tried @full', async ({
   signedIn: page,
 }) => {
   const { titles, workbench, verdict, step, submit, announced } = await openLesson(page, kata);

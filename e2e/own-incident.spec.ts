@@ -88,7 +88,7 @@ test('an instructor sets an incident of their own, and reviews a learner’s ana
   await takeScreenshots(page, 'own-incident-review');
 });
 
-test('a learner analyses an outage of their own choice, and their instructor reads its link and allows points', async ({
+test('a learner analyses an outage of their own choice, and their instructor reads its link and allows points @full', async ({
   signedIn: page,
   account,
   other,

@@ -1,4 +1,4 @@
-/** An instructor regrades homework whose suite was too strict and too lenient at once. @slow */
+/** An instructor regrades homework whose suite was too strict and too lenient at once. @full */
 import { parseJudgedParts } from '#content/folder-files/parse-folder.ts';
 import { failedWith, passedWith } from '#contract/testing/verdicts.ts';
 import { encodeText } from '#contract/text/codec.ts';

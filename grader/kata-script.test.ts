@@ -60,7 +60,7 @@ const broken: Record<string, [source: string, message: string | RegExp, line?: n
     /memory|did not finish/,
   ],
   'backtracks for ever @full': [suite('/(a+)+$/.test(`${"a".repeat(99)}b`);'), /did not finish|too much time/, 5],
-  'searches for ever @slow': [suite(`for (;;) ${hardSearch}`), /did not finish|too much time/],
+  'searches for ever @full': [suite(`for (;;) ${hardSearch}`), /did not finish|too much time/],
   'searches hard in every call @full': [suite(`for (let n = 0; n < 60; n++) ${hardSearch}`), /too slow/],
   'is slow throughout @full': [suite('let n = 0; for (let i = 0; i < 3e7; i++) n += i % 7; return n < 0;'), /too slow/],
 };

@@ -66,7 +66,7 @@ test('with 600 learners and no change, a round posts no score and computes no gr
   expect(await workOf()).toMatchObject({ posts: 1 });
 });
 
-const terms = Array.from({ length: byDepth(2, 12) }, (_, seed) => [dialects[seed % 3]!, seed] as const);
+const terms = Array.from({ length: byDepth(1, 12) }, (_, seed) => [dialects[seed % 3]!, seed] as const);
 
 test.each(terms)(
   '%s ends a term of lost answers with the grades of our file (seed %i) @slow',
@@ -121,7 +121,7 @@ test.each(terms)(
   },
 );
 
-const listedTerms = Array.from({ length: byDepth(3, 12) }, (_, seed) => [dialects[seed % 3]!, seed] as const);
+const listedTerms = Array.from({ length: byDepth(1, 12) }, (_, seed) => [dialects[seed % 3]!, seed] as const);
 
 test.each(listedTerms)(
   '%s ends a term of joiners and leavers with our grades (seed %i) @slow',

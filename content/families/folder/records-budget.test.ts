@@ -3,6 +3,7 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { judgedFolder } from '#content/kata-files/judged-folder.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { sample } from '#contract/testing/depth.ts';
 import { judgeWith } from '#grader/sandbox/testing/shared-judge.ts';
 import { described } from './suite/testing/toy.ts';
 
@@ -61,7 +62,7 @@ describe('JavaScript', () => {
   const grade = (source: string, judge = judges.small) =>
     judge.grade({ ...request('javascript', source), schedules: 1 });
 
-  test('a wrong program that sends and saves its whole log gets its rule’s verdict, and nothing stops early', async () => {
+  test('a wrong program that sends and saves its whole log gets its rule’s verdict, and nothing stops early @full', async () => {
     const receive = 'env.disk.save(message); if (message.length < 3_000) env.send(from, entries(message.length + 4));';
     const verdict = await grade(node({ start: 'env.send(env.id, []);', receive, answer: 1 }), judges.large);
     expect(verdict).toMatchObject(brokeItsRule);
@@ -132,33 +133,41 @@ describe('JavaScript', () => {
     expect(await grade(node({ start }))).toMatchObject({ kind: 'passed' });
   });
 
-  test.each([
+  const records = [
     ['no records', ''],
     ['small records', `for (let one = 0; one < 40; one++) env.send(env.id, String(one).padEnd(200_000));`],
     [
       'records of 30 MiB',
       `const text = 'x'.repeat(200_000); for (let one = 0; one < 160; one++) env.send(env.id, text);`,
     ],
-  ])('a program with %s still runs out of its own memory', async (_, sends) => {
-    const verdict = await grade(node({ start: `${sends} this.own = mebibytes(220);` }));
-    expect(verdict).toMatchObject({
-      kind: 'exhausted',
-      resource: 'memory',
-      limit: 96,
-    });
-  });
+  ];
+  test.each(sample(records, ['small records'], ([name]) => name!))(
+    'a program with %s still runs out of its own memory',
+    async (_, sends) => {
+      const verdict = await grade(node({ start: `${sends} this.own = mebibytes(220);` }));
+      expect(verdict).toMatchObject({
+        kind: 'exhausted',
+        resource: 'memory',
+        limit: 96,
+      });
+    },
+  );
 
-  test.each([
+  const floods = [
     ['long strings', 'String(one).padEnd(200_000)'],
     ['wide strings', `String(one).padEnd(200_000, 'ж')`],
     ['objects', 'entries(2_000)'],
     ['numbers', 'one'],
-  ])('a flood of %s is told of the budget', async (_, message) => {
-    const source = node({
-      start: `for (let one = 0; ; one++) env.send(env.id, ${message});`,
-    });
-    expect(await grade(source)).toMatchObject(overBudget(128));
-  });
+  ];
+  test.each(sample(floods, ['long strings', 'numbers'], ([name]) => name!))(
+    'a flood of %s is told of the budget',
+    async (_, message) => {
+      const source = node({
+        start: `for (let one = 0; ; one++) env.send(env.id, ${message});`,
+      });
+      expect(await grade(source)).toMatchObject(overBudget(128));
+    },
+  );
 
   test('a flood of timers within one event is told of the budget', async () => {
     const source = node({ start: 'for (;;) env.clearTimer(env.setTimer(1, entries));' });
@@ -241,7 +250,7 @@ describe.each([
     },
   );
 
-  test('one event may send a long message 32 times', async () => {
+  test(`one event may send a long message 32 times${language === 'go' ? ' @full' : ''}`, async () => {
     expect(await grade(burst)).toMatchObject(brokeItsRule);
   });
 

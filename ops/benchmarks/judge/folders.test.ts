@@ -1,3 +1,4 @@
+// @full
 import { cpSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -34,7 +35,7 @@ test.each(Object.entries(comparedFolders))('%s has a solution in each language t
 const store = parseFolder(readFolder(storeFolder));
 
 for (const { file, language, source } of store.solutions)
-  test(`the store’s ${file} passes ${language === 'go' ? '@go' : '@slow'}`, async ({ onTestFinished }) => {
+  test(`the store’s ${file} passes${language === 'go' ? ' @go' : ''}`, async ({ onTestFinished }) => {
     await prepareLanguage(language, () => undefined);
     const judge = createJudge({ katas: [judgedForAuthor(store)], children: 1 });
     onTestFinished(() => judge.close());
@@ -42,7 +43,7 @@ for (const { file, language, source } of store.solutions)
     expect(verdict.kind).toBe('passed');
   });
 
-test('the store’s TypeScript fits its generated types @slow', () => {
+test('the store’s TypeScript fits its generated types', () => {
   using copy = mkdtempDisposableSync(join(tmpdir(), 'quorum-dojo-types-'));
   cpSync(storeFolder, copy.path, { recursive: true });
   writeGenerated(copy.path, store.description);

@@ -35,7 +35,7 @@ test('each group gets its share of catches, and each program a line', () => {
   expect(programTable(results, true)).toMatch(/^toy +rare\.js +0 of 2 +1 of 2 +0\.0 +1\.5$/m);
 });
 
-test('the benchmark counts as many hits as the sandbox does @slow', async () => {
+test('the benchmark counts as many hits as the sandbox does @full', async () => {
   const { folder, kata, language, source } = named('picks-first-accepted.js');
   const { description, suite } = parseFolder(readFolder(folder));
   const hits = await countHits({ ...usual, folder, source });
@@ -54,7 +54,7 @@ test('a slowed program waits three times as long, and its own clock does not sho
   expect(waits).toEqual([303]);
 });
 
-test('a missing answer is no hit if only safety rules count @slow', async () => {
+test('a missing answer is no hit if only safety rules count @full', async () => {
   const silent = {
     ...usual,
     folder: searchFolders.consensus!,
@@ -64,7 +64,7 @@ test('a missing answer is no hit if only safety rules count @slow', async () => 
   expect(await countHits({ ...silent, isSafetyOnly: true })).toBe(0);
 });
 
-test('a sweep for catches ends each seed at its first hit @slow', async () => {
+test('a sweep for catches ends each seed at its first hit @full', async () => {
   const options = { measures: ['catches'] as const, seeds: [1, 2], hasSlowTimers: true, earlier: undefined, log() {} };
   const { programs } = await measureSearch([named('paxos.js'), named('ballots-not-unique.js')], options);
   expect(programs).toMatchObject([{ file: 'ballots-not-unique.js', hits: { now: [1, 1] } }]);

@@ -1,4 +1,4 @@
-/** A deep bug's counterexample is a story that a person can follow. @slow */
+/** A deep bug's counterexample is a story that a person can follow. @full */
 import { expect, test } from 'vitest';
 import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';

@@ -55,7 +55,7 @@ test('a solution that passes the kata but fails a step’s check is a problem, a
   expect(kata.run('grade', ...repeated).stdout).toContain('A crowd.');
 });
 
-test('a type error in the suite comes before the verdicts, and leaves the kata fit; `grade` repeats a cheat', () => {
+test('a type error in the suite comes before the verdicts, and leaves the kata fit;  @full`grade` repeats a cheat', () => {
   using kata = someKata();
   for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
   kata.edit('suite.ts', /^/, "const count: number = 'none';\n");
@@ -170,7 +170,7 @@ test('a folder in other letter case is checked and graded, and a cheat that was 
   expect(kata.run('grade', ...repeated).status).toBe(0);
 });
 
-test('the check says what the opening shows, and a caption without an event makes the kata unfit', () => {
+test('the check says what the opening shows, and a caption without an event makes the kata unfit @full', () => {
   using kata = someKata();
   for (const file of ['mutants.json', 'solutions/gossip.ts']) rmSync(join(kata.folder, file));
   kata.edit('opening.md', /$/, '\n<!-- execution; requests: add -->\n- Event 39: All agree.\n');

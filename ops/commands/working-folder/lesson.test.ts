@@ -60,7 +60,7 @@ test('the lesson names the author’s mistake, from anywhere within the folder',
   expect(stdout).toMatch(/\nCause: .+ \([a-z-]+\)[^]*open \.\.\/verdict\.json at \/viewer/);
 });
 
-test('a hand-built kata’s lesson speaks its language', async () => {
+test('a hand-built kata’s lesson speaks its language @full', async () => {
   using folder = await startedFolder('election-on-etcd', 'python');
   const { stdout } = await run(root, ['grade', folder.path]);
   expect(stdout).toMatch(/^◌ 0 of \d+ steps passed[^]*\nStep 1 of \d+: [^]*lease_grant/);

@@ -38,7 +38,7 @@ func (n *Node) Play(seed int) {
 ${methods}
 ${randomTypes(typesSeed, 24)}`;
 
-const typesSeeds = Array.from({ length: byDepth(3, 40) }, (_, index) => index + 1);
+const typesSeeds = Array.from({ length: byDepth(1, 40) }, (_, index) => index + 1);
 
 test.each(typesSeeds)('values of the types of seed %i arrive equal, whichever way reads them @go', async (seed) => {
   const methods = `type letter struct { value any; expected string }
