@@ -1,4 +1,4 @@
-/** The home page's map and calendar, from a newcomer's first visit to a finished map. */
+/** The home page's map and calendar, from a newcomer's first visit to a finished map. @slow */
 import type { Page } from '@playwright/test';
 import { catalogue, judgedKatas } from '#content/catalogue.ts';
 import { groupByTrack } from '#content/kata-definition/tracks.ts';
@@ -62,7 +62,7 @@ test('a newcomer sees all katas within two screens, and reaches Paxos by keyboar
   expect(await loadedAt()).toBe(before);
 });
 
-test('the next kata follows the learner’s track, with a due repeat beside it @slow', async ({
+test('the next kata follows the learner’s track, with a due repeat beside it', async ({
   signedIn: page,
   account,
   database,
@@ -91,11 +91,7 @@ test('the next kata follows the learner’s track, with a due repeat beside it @
   await lookAtBoth(page, 'map-half');
 });
 
-test('a learner who has solved everything sees five finished tracks @slow', async ({
-  signedIn: page,
-  account,
-  database,
-}) => {
+test('a learner who has solved everything sees five finished tracks', async ({ signedIn: page, account, database }) => {
   await meetAllButOnePass(database, account);
   for (const { slug } of judgedKatas) await solve(database, account, slug, 1, true);
   await page.goto('/');
@@ -104,7 +100,7 @@ test('a learner who has solved everything sees five finished tracks @slow', asyn
   await lookAtBoth(page, 'map-complete');
 });
 
-test('a student in week 7 sees that week’s homework first, and the past folded @slow', async ({
+test('a student in week 7 sees that week’s homework first, and the past folded', async ({
   signedIn: page,
   account,
   other,

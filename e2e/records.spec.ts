@@ -1,3 +1,4 @@
+// @slow
 import { mkdirSync } from 'node:fs';
 import { catalogue } from '#content/catalogue.ts';
 import { isFull } from '#contract/testing/depth.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';

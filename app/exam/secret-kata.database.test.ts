@@ -1,4 +1,4 @@
-/** Non-interference: if only an unnamed exam's kata changes, nothing that a learner gets may change. */
+/** Non-interference: if only an unnamed exam's kata changes, nothing that a learner gets may change. @slow */
 import { expect, it, vi } from 'vitest';
 import SettingsPage from '#app/(account)/settings/page.tsx';
 import { loadHome } from '#app/(learn)/(home)/_home/state/load-home.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -78,7 +79,7 @@ describe.each(bespokeKatas)('the checks of $slug', async ({ slug }) => {
     );
   });
 
-  test('every solution passes every check @slow', { timeout: 60_000 }, async () => {
+  test('every solution passes every check', { timeout: 60_000 }, async () => {
     for (const { file, source } of solutionsOf(slug)) {
       const program = inProcessProgram(source, { inSteps: true });
       for (const seed of byDepth([1], [1, 20, 300, 4_000]))

@@ -1,4 +1,4 @@
-/** Follows the suggested step from seeded histories, doing exactly what each link selects. */
+/** Follows the suggested step from seeded histories, doing exactly what each link selects. @slow */
 import { describe, expect, test } from 'vitest';
 import { type Mode, modes } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';

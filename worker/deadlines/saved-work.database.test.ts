@@ -1,4 +1,4 @@
-/** Which saved code an attempt's end judges. Here a source's first word names its verdict. */
+/** Which saved code an attempt's end judges. Here a source's first word names its verdict. @slow */
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';

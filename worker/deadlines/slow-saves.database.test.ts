@@ -1,4 +1,4 @@
-/** Saves that arrive in time, but reach the database after the deadline's worker or after a later save. */
+/** Saves that arrive in time, but reach the database after the deadline's worker or after a later save. @slow */
 import { randomUUID } from 'node:crypto';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { budgetMs } from '#contract/job/budget.ts';
 import { jobQueue } from '#contract/job/queue.ts';

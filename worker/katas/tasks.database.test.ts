@@ -1,4 +1,4 @@
-/** Who gets a task, and when. The work itself is scripted. */
+/** Who gets a task, and when. The work itself is scripted. @slow */
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { jobQueue } from '#contract/job/queue.ts';

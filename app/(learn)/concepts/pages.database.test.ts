@@ -1,3 +1,4 @@
+// @slow
 import { expect, it, vi } from 'vitest';
 import { glossary } from '#content/concepts/glossary.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { afterEach, expect, it, vi } from 'vitest';
 import ExamPage from '#app/exam/page.tsx';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it, vi } from 'vitest';
 import { folderKatas } from '#content/catalogue.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it, vi } from 'vitest';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';

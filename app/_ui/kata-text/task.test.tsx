@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest';
 import type { PictureList } from '#contract/folder/pictures.ts';
 import { shownFolder } from './testing/shown-folder.tsx';

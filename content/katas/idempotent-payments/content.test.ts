@@ -1,3 +1,4 @@
+// @slow
 import { expect } from 'vitest';
 import { testContentOf } from '#content/testing/content-contract.ts';
 

@@ -1,3 +1,4 @@
+// @slow
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -55,7 +56,7 @@ describe('a sandbox process', () => {
     expect(await readUsage(process.pid)).toBeUndefined();
   });
 
-  test('a sandbox process ends with its parent, even during an endless loop @slow', async () => {
+  test('a sandbox process ends with its parent, even during an endless loop', async () => {
     const parent = execFile(process.execPath, [join(import.meta.dirname, '../testing/endless-job.ts')]);
     const [line] = (await once(createInterface({ input: parent.stdout! }), 'line')) as [string];
     const pid = Number(line);

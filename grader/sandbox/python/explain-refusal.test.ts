@@ -1,4 +1,4 @@
-/** What a learner reads about pasted, saved or incomplete Python. */
+/** What a learner reads about pasted, saved or incomplete Python. @slow */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';

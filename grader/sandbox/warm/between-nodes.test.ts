@@ -1,3 +1,4 @@
+// @slow
 /**
  * Programs that look for a channel between two nodes of one module instance. Each has a `write` and a `read`, and
  * `@route` says what stops it: `per-node` is the proof of statelessness, `void` is freezing, and `ineligible` is the

@@ -1,3 +1,4 @@
+// @slow
 import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -108,7 +109,7 @@ test('a refresh drops outdated files, and writes through no link', () => {
   expect(readFileSync(join(home.path, 'outside'), 'utf8')).toBe('mine');
 });
 
-test('an editor narrows requests, and flags the mistakes in a suite and a solution @slow', () => {
+test('an editor narrows requests, and flags the mistakes in a suite and a solution', () => {
   using home = scratch();
   const folder = join(home.path, 'likes');
   newKata(folder);

@@ -1,4 +1,4 @@
-/** The limits on bodies, over real connections. The "site" behind them answers with the body's length. */
+/** The limits on bodies, over real connections. The "site" behind them answers with the body's length. @slow */
 import { join } from 'node:path';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';

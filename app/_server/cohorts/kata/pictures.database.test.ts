@@ -1,4 +1,4 @@
-/** How a kata's pictures are stored, and how they travel. */
+/** How a kata's pictures are stored, and how they travel. @slow */
 import { expect, it } from 'vitest';
 import { folderForm } from '#app/(teach)/cohorts/_katas/folder-form.ts';
 import { type Contents, inMemory, png } from '#content/folder-files/testing/pictures.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** Asks each query about every kind of member, so that none can forget who has left, was removed or does not share. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { newJoinCode } from '#domain/cohort/join-code.ts';

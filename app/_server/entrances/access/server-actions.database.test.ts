@@ -1,3 +1,4 @@
+// @slow
 import { beforeAll, expect, it, vi } from 'vitest';
 import { roles, type Role, type Row } from '#contract/access/roles.ts';
 import { serverActions, type Effect } from '#contract/access/server-actions.ts';
@@ -98,7 +99,7 @@ function spoiled(value: unknown): unknown[] {
   );
 }
 
-it.each(names)('%s does not throw on an input that the database cannot store @slow', async (name) => {
+it.each(names)('%s does not throw on an input that the database cannot store', async (name) => {
   const steps = await vi.importActual<{ runSteps: typeof runSteps }>('#server/requests/request/action-steps.ts');
   const scene = await enterAs(roles[(serverActions[name] as Row<Effect>).indexOf('done')] ?? 'signed out');
   const faults: string[] = [];

@@ -1,4 +1,4 @@
-/** Homework without a clock, late credit and exemptions, from the instructor's form to every export. */
+/** Homework without a clock, late credit and exemptions, from the instructor's form to every export. @slow */
 import Papa from 'papaparse';
 import { readSheet } from 'read-excel-file/node';
 import { expect, test, vi } from 'vitest';

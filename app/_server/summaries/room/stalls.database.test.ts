@@ -1,4 +1,4 @@
-/** Actions on many people, while a stalled process holds one learner's row. */
+/** Actions on many people, while a stalled process holds one learner's row. @slow */
 import { randomUUID } from 'node:crypto';
 import type pg from 'pg';
 import { expect, it, onTestFinished, vi } from 'vitest';

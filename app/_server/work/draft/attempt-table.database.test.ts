@@ -1,3 +1,4 @@
+// @slow
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';

@@ -1,4 +1,4 @@
-/** What an exam closes between its window's opening and its start. */
+/** What an exam closes between its window's opening and its start. @slow */
 import { expect, it } from 'vitest';
 import { judgedKatas } from '#content/catalogue.ts';
 import { withClock } from '#domain/clock.ts';

@@ -1,4 +1,4 @@
-/** Clients that react to their replies, and what a client knows of earlier requests. */
+/** Clients that react to their replies, and what a client knows of earlier requests. @slow */
 import { expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { faultNames } from '#contract/folder/stages.ts';

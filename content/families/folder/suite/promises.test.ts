@@ -1,4 +1,4 @@
-/** The judge keeps the contracts' promises in every schedule. */
+/** The judge keeps the contracts' promises in every schedule. @slow */
 import { describe, expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { faultNames } from '#contract/folder/stages.ts';

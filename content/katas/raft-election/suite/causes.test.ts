@@ -1,4 +1,4 @@
-/** A verdict begins with the mistake, not with its consequences. */
+/** A verdict begins with the mistake, not with its consequences. @slow */
 import { expect, test } from 'vitest';
 import { applied, type Edit, mutantOf } from '#content/testing/mutants.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
@@ -27,7 +27,7 @@ test.each([
   ['last-answer-counts', /it may have answered an older request, and it does not cancel the vote that had arrived at/],
   ['asks-again-after-its-candidacy', /^Node 0 asked for votes in term \d+ at .* ms as a follower\. Only a/],
   ['role-in-lower-case', /^Node 0 broke the contract at .* ms: its state is "candidate", not "Follower", /],
-])('the verdict on %s names the cause first @slow', async (mutant, cause) => {
+])('the verdict on %s names the cause first', async (mutant, cause) => {
   const [first] = await verdictOn(mutant);
   expect(first?.message).toMatch(cause);
 });

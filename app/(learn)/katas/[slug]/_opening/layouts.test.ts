@@ -1,3 +1,4 @@
+// @slow
 import { expect, test, vi } from 'vitest';
 import { judgedKatas } from '#content/catalogue.ts';
 import { readExample } from '#content/kata-files/read-kata.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** Workbooks and web pages. The workbooks are written part by part, because each program writes them differently. */
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import iconv from 'iconv-lite';

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest';
 import type { SessionResult } from '#contract/judge/judge-session.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';

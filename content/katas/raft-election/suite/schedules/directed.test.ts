@@ -1,4 +1,4 @@
-/** The directed schedules alone, which are the same for every seed, must find what they are for. */
+/** The directed schedules alone, which are the same for every seed, must find what they are for. @slow */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';

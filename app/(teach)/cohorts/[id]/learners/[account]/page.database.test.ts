@@ -1,3 +1,4 @@
+// @slow
 import { beforeEach, expect, it, vi } from 'vitest';
 import SharedPage from '#app/(learn)/shared/[cohort]/page.tsx';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '#app/(teach)/testing/work.ts';
