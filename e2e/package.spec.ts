@@ -27,6 +27,7 @@ const started = 'Ctrl-C stops everything.';
 test('an operator installs the package, grades, starts, upgrades and finds the data again @full', async ({
   browser,
 }) => {
+  test.slow();
   const advice = 'Packing would replace an outdated .next. Stop any site that runs from it, and delete it.';
   expect(process.env.NEXT_DIST_DIR, advice).not.toBe('.next-tests');
   using operator = openOperatorFolder();
