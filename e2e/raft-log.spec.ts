@@ -73,15 +73,11 @@ const trustsRefusals = readFileSync(
   .replace('else if (this.next[from] > 1)', 'else')
   .replace('this.next[from] -= 1;', wrongLine);
 
-test('a learner finds a wrong next index from their own variables, in two clicks', async ({
-  signedIn: page,
-  account,
-  database,
-}) => {
+test('a learner finds a wrong next index from their own variables, in two clicks', async ({ signedIn: page }) => {
   test.slow();
   const workbench = new Workbench(page);
-  await someAttempt(database, account.id, { kata });
-  await workbench.open(`/katas/${kata}?language=javascript`);
+  // In practice, the verdict would lead with the steps that passed.
+  await workbench.open(`/katas/${kata}?language=javascript`, 'timed');
   const failed = await workbench.judge(trustsRefusals, 'failed');
   await expect(failed).toContainText('A request pointed outside the log');
   await expect(failed.locator('.badge-broken')).toBeInViewport();
@@ -91,6 +87,8 @@ test('a learner finds a wrong next index from their own variables, in two clicks
   const step = page.getByRole('listitem').and(page.locator('[aria-current=step]'));
   const fields = page.getByRole('region', { name: /own fields$/ });
   const acted = page.getByRole('region', { name: 'Code at this event' }).locator('mark').first();
+  await expect(step).toContainText('sends an index outside its log');
+  await fields.getByRole('button', { name: /^next/ }).click();
   await expect(step).toContainText(/Receives a refusal.*changes next/);
   await expect(fields.getByRole('button', { name: /was 2\s*, now 3/ })).toBeInViewport();
   await expect(fields).toContainText(/next.*commitIndex/);
