@@ -52,13 +52,13 @@ test('a hosting isolate’s optimiser inlines a built-in function on isolated-vm
     const before = %ActiveTierIsTurbofan(square);
     square('2');
     [before, %ActiveTierIsTurbofan(square)].join(); }`;
-  // After other tests, the threads' stacks may lie further apart than any limit reaches, so this needs a new process.
-  // There, only a call that finds the first thread still busy goes to another.
   const script = `const { hostingIsolate } = await import(${JSON.stringify(join(import.meta.dirname, 'v8-flags.ts'))});
-    for (let round = 0; round < 5; round++)
-      console.log(await (await hostingIsolate(64, 16, 0)).createContextSync().eval(${JSON.stringify(tiers)}));`;
-  const flags = ['--no-node-snapshot', '--allow-natives-syntax', '--input-type=module'];
-  expect(execFileSync(process.execPath, [...flags, '--eval', script], { encoding: 'utf8' })).toContain('true,false');
+    console.log(await (await hostingIsolate(64, 16, 0)).createContextSync().eval(${JSON.stringify(tiers)}));`;
+  const args = ['--no-node-snapshot', '--allow-natives-syntax', '--input-type=module', '--eval', script];
+  const inlines = () => execFileSync(process.execPath, args, { encoding: 'utf8' }).trim() === 'true,false';
+  // The system lays out each process at random, and in about one in six the threads' stacks lie further apart than any
+  // limit reaches. An isolate that the main thread created inlines in none.
+  expect(Array.from({ length: 20 }).some(inlines)).toBe(true);
 });
 
 test('checking V8’s protectors does not expose its native functions to a program', () => {
