@@ -1,15 +1,14 @@
 /** Reads the handout of a kata on this machine: one that we ship, or an author's folder. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { findKata } from '#content/catalogue.ts';
 import { listFolder } from '#content/folder-files/list-folder.ts';
 import { parseDescription, parseStarters } from '#content/folder-files/parse-folder.ts';
 import { readWholeFolder } from '#content/folder-files/whole/whole-folder.ts';
 import { folderCode } from '#content/kata-files/folder-texts.ts';
+import { readContract, readStarter } from '#content/kata-files/read-code.ts';
 import { taskMarkdown } from '#content/kata-text/plain-markdown.ts';
 import type { Description } from '#contract/folder/description.ts';
 import { shownPictures } from '#contract/folder/pictures.ts';
-import { fileNameIn, type Language, languageTraits } from '#contract/language/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import {
   isLocalLanguage,
   languageName,
@@ -29,13 +28,9 @@ function handBuiltHandout(named: Named): Handout {
   const { kata, language } = named;
   const { title, languages } = findKata(kata)!;
   if (isLocalLanguage(language) || !languages.includes(language)) throw notOffered(named, languages);
-  const read = (file: string): string => readFileSync(join(homeFolder(named), file), 'utf8');
+  const home = homeFolder(named);
   const { prompt, spelling } = readWorded(named);
-  const code = {
-    language,
-    contract: read(languageTraits[language].contract),
-    starter: read(fileNameIn(language, 'starter')),
-  };
+  const code = { language, contract: readContract(home, language), starter: readStarter(home, language) };
   return { slug: kata, name: kata, title, task: taskMarkdown(prompt, spelling), pictures: new Map(), code };
 }
 

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -7,9 +7,10 @@ import { judgedKatas } from '#content/catalogue.ts';
 import { finePrintOf } from '#content/families/folder/contracts/index.ts';
 import { findDescription } from '#content/kata-files/find-description.ts';
 import { readFinePrintPhrases } from '#content/kata-files/read-vocabulary.ts';
+import { givenContract } from '#content/testing/given-code.ts';
 import { errorBody } from '#contract/api/errors.ts';
 import { languages } from '#contract/language/languages.ts';
-import { terminalLanguages } from '#contract/language/local-languages.ts';
+import { isLocalLanguage, terminalLanguages } from '#contract/language/local-languages.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { tryFindGo } from '#ops/build/try-go.ts';
 import { root } from '#ops/build/root.ts';
@@ -23,15 +24,21 @@ const read = (...path: string[]) => readFileSync(join(...path), 'utf8');
 const token = `qdojo_${'ab'.repeat(32)}`;
 const signedIn = { QUORUM_DOJO_URL: 'http://127.0.0.1:3000', QUORUM_DOJO_TOKEN: token };
 
-test.each(judgedKatas)('$slug starts in each of its languages, with a task and no secret @slow', async (kata) => {
-  for (const language of kata.inFolder ? terminalLanguages : languages) {
-    using folder = await startedFolder(kata.slug, language);
-    expect(read(folder.path, solutionFile(language))).not.toBe('');
-    expect(read(folder.path, 'task.md')).toMatch(/^# .+\n[^]+\n## Fine print\n\n\S/);
-    expect(read(folder.path, 'task.md')).not.toContain('<!--');
-    expect(readdirSync(folder.path, { recursive: true }).join()).not.toMatch(/suite|solutions|mutant|hints/);
-  }
-});
+test.each(judgedKatas)(
+  '$slug starts in each of its languages, with a task, its contract and no secret @slow',
+  async (kata) => {
+    for (const language of kata.inFolder ? terminalLanguages : languages) {
+      using folder = await startedFolder(kata.slug, language);
+      expect(read(folder.path, solutionFile(language))).not.toBe('');
+      expect(read(folder.path, 'task.md')).toMatch(/^# .+\n[^]+\n## Fine print\n\n\S/);
+      expect(read(folder.path, 'task.md')).not.toContain('<!--');
+      expect(readdirSync(folder.path, { recursive: true }).join()).not.toMatch(/suite|solutions|mutant|hints/);
+      if (kata.inFolder || isLocalLanguage(language)) continue;
+      const contracts = globSync(['*.{d.ts,pyi}', '*/api.go'], { cwd: folder.path });
+      expect(contracts.map((file) => read(folder.path, file))).toContain(givenContract(kata.slug, language));
+    }
+  },
+);
 
 const typed = byDepth(
   ['raft-election', 'lease-lock'],
