@@ -6,6 +6,8 @@ export interface Meter {
   begin(): void;
   /** Counts an event, and returns whether the execution may go on. */
   count(): boolean;
+  /** Counts an event or a message that the judge copies into a trace. That takes seconds after a flood. */
+  countTraced(): void;
   readonly records: Program['records'];
 }
 
@@ -17,6 +19,7 @@ export const eventBytes = 400;
 export function meterOf(program: Pick<Program, 'earn' | 'records'>, executionCeiling: number): Meter {
   let unreported = 0;
   let inExecution = 0;
+  let traced = 0;
   return {
     begin: () => void (inExecution = 0),
     count() {
@@ -27,6 +30,9 @@ export function meterOf(program: Pick<Program, 'earn' | 'records'>, executionCei
         unreported = 0;
       }
       return inExecution <= executionCeiling;
+    },
+    countTraced() {
+      if (++traced % eventsPerReport === 0) program.earn?.(eventsPerReport);
     },
     records: program.records,
   };

@@ -78,6 +78,7 @@ export function toy(description: Description, source: string, authors: Suite = l
   const play = (schedule: Play): Outcome =>
     finished(playOnce({ program, subject }, schedule, 1, tallyLog(subject.meter)));
   return {
+    program,
     play,
     stages: suite.stages,
     scheduleAt: (index: number): Play => scheduleAt(index)!.play,
