@@ -39,15 +39,12 @@ const stoppedBy: Record<string, string> = {
   'never-compacts.js': 'compact',
 };
 
-/** The full run tries up to five seeds in one test. */
-const timeout = { timeout: 600_000 };
-
 describe.each(drafts)('$slug', ({ slug, files, kata }) => {
   test('its description and suite have at most 200 lines', () => {
     expect(`${files.get('kata.json')}${files.get('suite.ts')}`.trimEnd().split('\n').length).toBeLessThanOrEqual(200);
   });
 
-  test.each(kata.cheats)('the cheat $file breaks its rule', timeout, async ({ file, language, source }) => {
+  test.each(kata.cheats)('the cheat $file breaks its rule', async ({ file, language, source }) => {
     for (let seed = 1; seed <= byDepth(1, 5); seed++) {
       const verdict = await judge.grade({ kata: slug, language, source, seed, schedules: byDepth(100, undefined) });
       expect(brokenRules(verdict), `seed ${seed}`).toContain(stoppedBy[file]);
@@ -55,14 +52,10 @@ describe.each(drafts)('$slug', ({ slug, files, kata }) => {
   });
 
   for (const [role, program] of programsOf(kata).filter(([role]) => role !== 'cheat'))
-    test(
-      `the ${role} ${program.file} gets its due${program.language === 'go' ? ' @go' : ''} @full`,
-      timeout,
-      async () => {
-        await prepareLanguage(program.language, () => undefined);
-        const { wrong, verdicts } = await tryProgram(kata, role, program, billedGrading(judge), { seeds: 3 });
-        expect(wrong).toEqual([]);
-        if (role === 'mutant') expect(verdicts.map((verdict) => kills(verdict, program))).toEqual([true, true, true]);
-      },
-    );
+    test(`the ${role} ${program.file} gets its due${program.language === 'go' ? ' @go' : ''} @full`, async () => {
+      await prepareLanguage(program.language, () => undefined);
+      const { wrong, verdicts } = await tryProgram(kata, role, program, billedGrading(judge), { seeds: 3 });
+      expect(wrong).toEqual([]);
+      if (role === 'mutant') expect(verdicts.map((verdict) => kills(verdict, program))).toEqual([true, true, true]);
+    });
 });

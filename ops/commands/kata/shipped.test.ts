@@ -55,10 +55,10 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
       mutant: 'dies',
       cheat: 'fails',
     }[role];
-    const seeds = role === 'mutant' || role === 'cheat' ? byDepth(1, 10) : 1;
 
-    test(`the ${role} ${file} ${expected}${mark}`, { timeout: seeds * 120_000 }, async () => {
+    test(`the ${role} ${file} ${expected}${mark}`, async () => {
       await prepareLanguage(language, () => undefined);
+      const seeds = role === 'mutant' || role === 'cheat' ? byDepth(1, 10) : 1;
       const finding = await tryProgram(kata, role, program, role === 'solution' ? briefly : fully, { seeds });
       expect(finding.wrong.length, findingLines(finding, folder, painter(false)).join('\n')).toBe(0);
       // The check only warns of a mutant that survives, and we ship none.
@@ -67,7 +67,7 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
     });
 
     if (role === 'solution')
-      test(`the solution ${file} passes 10,000 schedules${needs} @full`, { timeout: 1_800_000 }, async () => {
+      test(`the solution ${file} passes 10,000 schedules${needs} @full`, { timeout: 900_000 }, async () => {
         await prepareLanguage(language, () => undefined);
         const verdict = await judge.grade({ kata: slug, language, source, seed: 2, schedules: 10_000 });
         expect(verdict).toMatchObject({ kind: 'passed', schedules: 10_000 });

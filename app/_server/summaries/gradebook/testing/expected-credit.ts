@@ -23,11 +23,11 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
   ]);
   const learner = { ...member, cohortId, joinedMs: joinedAt.getTime(), leftMs: leftAt?.getTime() ?? null };
 
-  /** A revised text has the date of its first version. The work is oldest first. */
-  const firstMs = (item: WorkItem): number =>
+  /** A revised text has the date of its first version in `among`, which is oldest first. */
+  const firstMs = (item: WorkItem, among: readonly WorkItem[]): number =>
     item.kind === 'submission'
       ? +item.at
-      : +work.find(({ kind, attempt }) => kind === item.kind && attempt?.id === item.attempt?.id)!.at;
+      : +among.find(({ kind, attempt }) => kind === item.kind && attempt?.id === item.attempt?.id)!.at;
 
   return rows.map(({ id, title, points, partial, timed, latePercent, ...usual }) => {
     const own = others.find(({ assignment }) => assignment === id);
@@ -35,8 +35,8 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
     const dueMs = msOf(own?.due ?? usual.due)!;
     const setClosesMs = msOf(own?.closes ?? usual.closes);
     const closesMs = setClosesMs && Math.max(setClosesMs, dueMs);
-    const isBefore = (endMs: number | null) => (item: WorkItem) =>
-      item.attempt === null || firstMs(item) < (endMs ?? Infinity) + 60_000;
+    const isBefore = (endMs: number | null, among: readonly WorkItem[]) => (item: WorkItem) =>
+      item.attempt === null || firstMs(item, among) < (endMs ?? Infinity) + 60_000;
     const counted = regradedIn(cohortId, id, work);
     const opened = counted.filter(
       ({ attempt, at }) => attempt === null || +(timed ? attempt.startedAt : at) >= (opensMs ?? 0),
@@ -49,9 +49,10 @@ export async function expectedCredits(cohortId: string, accountId: string, kata:
       const { earned, state, marked, submittedMs } = gradesOf(items, course, learner, 0)[0]!;
       return { earned, state, marked, submittedMs };
     };
-    const whole = creditFor(opened.filter(isBefore(closesMs)));
+    const whole = creditFor(opened.filter(isBefore(closesMs, work)));
     const isOnTime = !whole.marked && (whole.submittedMs ?? Infinity) < dueMs + 60_000;
-    const onTime = isOnTime ? whole.earned : creditFor(opened.filter(isBefore(dueMs))).earned;
+    // A version from before the opening was no work for this assignment, so it does not put its revision on time.
+    const onTime = isOnTime ? whole.earned : creditFor(opened.filter(isBefore(dueMs, opened))).earned;
     const earned = expect.closeTo(onTime + ((whole.earned - onTime) * (latePercent ?? 100)) / 100, 1.9);
     return {
       expected: { ...whole, earned, opensMs, dueMs, closesMs },
