@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig, type Plugin } from 'vitest/config';
+import { byDepth } from './contract/testing/depth.ts';
 import { lightOptimising, thriftyHeap } from './ops/checks/v8-flags.ts';
 
 const database = '**/*.database.test.ts';
@@ -33,8 +34,9 @@ const shared = {
   // isolated-vm loads only in its own process, and only if Node starts without its snapshot.
   pool: 'forks' as const,
   execArgv: ['--no-node-snapshot', ...briefOptimising],
-  // Only a hanging test takes this long, so no test fails because the machine is slow or busy.
-  testTimeout: 120_000,
+  // Only a hanging test takes this long, so no test fails because the machine is slow or busy. In the full run, one
+  // test may try thirty times as many cases.
+  testTimeout: byDepth(120_000, 1_800_000),
   hookTimeout: 120_000,
 };
 

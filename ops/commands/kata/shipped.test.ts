@@ -67,7 +67,7 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
     });
 
     if (role === 'solution')
-      test(`the solution ${file} passes 10,000 schedules${needs} @full`, { timeout: 900_000 }, async () => {
+      test(`the solution ${file} passes 10,000 schedules${needs} @full`, async () => {
         await prepareLanguage(language, () => undefined);
         const verdict = await judge.grade({ kata: slug, language, source, seed: 2, schedules: 10_000 });
         expect(verdict).toMatchObject({ kind: 'passed', schedules: 10_000 });
