@@ -73,33 +73,25 @@ test.each(bespokeKatas)('$slug leaves room for the least number of seeded schedu
   expect(schedules).toBeGreaterThanOrEqual((await suiteOf(slug)).directed + seededMin);
 });
 
-test(
-  'timers that multiply end with too many events, before they fill the memory @full',
-  { timeout: 120_000 },
-  async () => {
-    const source = `export class Candidate {
+test('timers that multiply end with too many events, before they fill the memory @full', async () => {
+  const source = `export class Candidate {
     constructor(env) { this.env = env; }
     start() {
       for (const copy of [1, 2]) this.env.setTimer(50, () => this.start());
     }
     stop() {}
   }`;
-    expect(await judge.grade({ kata: 'election-on-etcd', language: 'javascript', source })).toMatchObject({
-      tooManyEvents: { ceiling: 200_000, per: 'execution', timerMs: 50, line: 4 },
-    });
-  },
-);
+  expect(await judge.grade({ kata: 'election-on-etcd', language: 'javascript', source })).toMatchObject({
+    tooManyEvents: { ceiling: 200_000, per: 'execution', timerMs: 50, line: 4 },
+  });
+});
 
-test(
-  'a Raft node passes with nearly the 60,000 events a second that its prompt allows @full',
-  { timeout: 600_000 },
-  async () => {
-    const verdict = await judge.grade({ kata: 'raft-election', seed: 1, ...tickingEvery(0.12, tickers[0]!) });
-    expect(verdict.kind).toBe('passed');
-  },
-);
+test('a Raft node passes with nearly the 60,000 events a second that its prompt allows @full', async () => {
+  const verdict = await judge.grade({ kata: 'raft-election', seed: 1, ...tickingEvery(0.12, tickers[0]!) });
+  expect(verdict.kind).toBe('passed');
+});
 
-test('the records of a fast ticker take nothing from its own memory @full', { timeout: 600_000 }, async () => {
+test('the records of a fast ticker take nothing from its own memory @full', async () => {
   const { language, source } = tickingEvery(0.13, tickers[0]!);
   const holding = source.replace('start(): void {', '$& Object.assign(this, { own: new Array(2 ** 19).fill(0) });');
   expect(holding).not.toBe(source);

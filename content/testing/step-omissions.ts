@@ -13,7 +13,7 @@ export function testOmissions(kata: string, programs: readonly string[], omissio
   test(`every step of ${kata} has an omission`, () => expect(omissions).toHaveLength(programs.length - 1));
 
   for (const [passed, [what, rule, ...edits]] of omissions.entries())
-    test(`step ${passed + 1} of ${kata} does not pass without ${what} @full`, { timeout: 600_000 }, async () => {
+    test(`step ${passed + 1} of ${kata} does not pass without ${what} @full`, async () => {
       const source = applied(edits, programs[passed + 1]!);
       const verdict = await judge.grade({ kata, language: 'javascript', source, seed: 1 });
       const lead = leadOf(asLesson(verdict));

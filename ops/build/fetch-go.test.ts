@@ -60,7 +60,7 @@ test('a built toolchain needs no Go @go', async () => {
 });
 
 if (isFull)
-  test('a whole Go from the module proxy builds the toolchain @go', { timeout: 900_000 }, async ({ go, skip }) => {
+  test('a whole Go from the module proxy builds the toolchain @go', async ({ go, skip }) => {
     skip(!canPassForPinned(go), `It needs exactly Go ${goRelease}.`);
     const { fetched, machine } = machineWithNewerGo(go, wholeRelease(go));
     vi.stubEnv('GOMODCACHE', machine.env.GOMODCACHE);

@@ -36,7 +36,6 @@ const nodeOf = (move: string): number => Number(/[ >](\d)(?: |$)/.exec(move)![1]
 
 test.each(levels.filter(({ shortest }) => shortest.length <= byDepth(4, Infinity)))(
   'level $id cannot be won in fewer moves than its par',
-  { timeout: 900_000 },
   async ({ set, ...level }) => {
     const play = playerOf(set.steer, wrongProgram(set, level));
     let games: string[][] = [[]];

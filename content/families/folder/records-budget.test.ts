@@ -242,13 +242,9 @@ describe.each([
   const grade = (source: string) => judges.large.grade({ ...request(language, source), schedules: 1 });
 
   // Go encodes all that data in each of 16 executions, which takes two minutes on a busy machine.
-  test(
-    'a wrong program that sends and saves 160 MB in all gets its rule’s verdict @full',
-    { timeout: 600_000 },
-    async () => {
-      expect(await grade(wholeLog)).toMatchObject(brokeItsRule);
-    },
-  );
+  test('a wrong program that sends and saves 160 MB in all gets its rule’s verdict @full', async () => {
+    expect(await grade(wholeLog)).toMatchObject(brokeItsRule);
+  });
 
   test(`one event may send a long message 32 times${language === 'go' ? ' @full' : ''}`, async () => {
     expect(await grade(burst)).toMatchObject(brokeItsRule);

@@ -64,7 +64,7 @@ const gradeSlip = (slip: Slip, seed: number) =>
   judge.grade({ kata: slip.kata, language: 'javascript', source: slippedProgram(slip), seed });
 
 // The two slips in the register's step 4 need a rare order of events, which most seeds find only at a later step.
-test('at least 23 of 25 slips keep their own step from passing @full', { timeout: 600_000 }, async () => {
+test('at least 23 of 25 slips keep their own step from passing @full', async () => {
   const missed: string[] = [];
   for (const slip of slips) {
     const passed = stepsPassed(await gradeSlip(slip, 1))?.passed ?? Infinity;

@@ -18,14 +18,9 @@ async function expectTheirStages(language: Language): Promise<void> {
     }
 }
 
-const slowly = { timeout: 600_000 };
-
 test.each(['typescript', 'javascript', 'python'] as const)(
   'half-built programs in %s pass only the stages that they have built @full',
-  slowly,
   expectTheirStages,
 );
 
-test('half-built programs in Go pass only the stages that they have built @full @go', slowly, () =>
-  expectTheirStages('go'),
-);
+test('half-built programs in Go pass only the stages that they have built @full @go', () => expectTheirStages('go'));

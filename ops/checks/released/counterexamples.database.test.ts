@@ -57,16 +57,13 @@ async function expectReplays(release: string, isInGo: boolean): Promise<number> 
   return replayed.size;
 }
 
-const timeout = { timeout: 900_000 };
-
-test.for(releases)('each counterexample that %s stored still breaks its rule', timeout, async (release) => {
+test.for(releases)('each counterexample that %s stored still breaks its rule', async (release) => {
   expect(await expectReplays(release, false)).toBeGreaterThan(0);
 });
 
 // The earlier releases' data has no failure in Go.
 test.for(releases.slice(releases.indexOf('92a27e30')))(
   'each counterexample in Go that %s stored still breaks its rule @go',
-  timeout,
   async (release) => {
     expect(await expectReplays(release, true)).toBeGreaterThan(0);
   },

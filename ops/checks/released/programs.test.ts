@@ -24,13 +24,9 @@ describe.each(releases)('%s', (release) => {
   }
 });
 
-test.for(['counter', 'guest-list'])(
-  'the folder %s of format 1 is still fit to set @go',
-  { timeout: 900_000 },
-  async (name) => {
-    const scratch = scratchFolder();
-    tar('-xzf', releasedFile('kata-format-1.tar.gz'), '-C', scratch);
-    const { code, stdout } = await runModule(['ops/commands/kata.ts', 'check', join(scratch, name)], {});
-    expect([code, stdout]).toEqual([0, expect.stringContaining('Fit to set')]);
-  },
-);
+test.for(['counter', 'guest-list'])('the folder %s of format 1 is still fit to set @go', async (name) => {
+  const scratch = scratchFolder();
+  tar('-xzf', releasedFile('kata-format-1.tar.gz'), '-C', scratch);
+  const { code, stdout } = await runModule(['ops/commands/kata.ts', 'check', join(scratch, name)], {});
+  expect([code, stdout]).toEqual([0, expect.stringContaining('Fit to set')]);
+});

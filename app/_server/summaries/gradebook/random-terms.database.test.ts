@@ -190,6 +190,6 @@ test('the last judged sitting earns an exam’s points, by its own kata’s stag
   expect(wanted.filter((one) => !seen.includes(one))).toEqual([]);
 }, 600_000);
 
-test('windows and logged acts decide in fifty more terms @full', { timeout: 1_800_000 }, async () => {
+test('windows and logged acts decide in fifty more terms @full', async () => {
   for (let seed = 100; seed < 150; seed += 1) expect(await playTerm(seed)).not.toEqual([]);
 });

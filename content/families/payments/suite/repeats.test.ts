@@ -41,7 +41,7 @@ test.for([
   ['idempotent-payments', table],
   ['payments-on-redis', redis],
   ['payments-on-dynamodb', dynamodb],
-] as const)('%s skips only schedules that would repeat an execution', { timeout: 600_000 }, async ([slug, suite]) => {
+] as const)('%s skips only schedules that would repeat an execution', async ([slug, suite]) => {
   const [first, ...others] = solutionsOf(slug);
   expect(await checkedRepeats(suite, first!.source)).toBeGreaterThan(100);
   // Only the sandbox has a virtual date.

@@ -64,6 +64,6 @@ test('the released form of mirror.ts still passes', { timeout: 60_000 }, async (
 
 const schedules = suite.directed + 3_000;
 
-test.each(solutions)('$file passes 3,000 seeded schedules @full', { timeout: 300_000 }, async ({ source }) => {
+test.each(solutions)('$file passes 3,000 seeded schedules @full', async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
 });

@@ -38,6 +38,6 @@ test.each([
 
 const schedules = suite.directed + 3_000;
 
-test.each(solutions)('$file passes 3,000 seeded schedules @full', { timeout: 300_000 }, async ({ source }) => {
+test.each(solutions)('$file passes 3,000 seeded schedules @full', async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
 });

@@ -289,7 +289,7 @@ function falseSentence(message: string, cited: Event[], trace: Reading): string 
   return before.cited.length === cited.length ? undefined : 'It cites an event that it does not name.';
 }
 
-test('every sentence of every fact is true of its trace', { timeout: 600_000 }, () => {
+test('every sentence of every fact is true of its trace', () => {
   const stated = new Set<FactName>();
   const wrong: string[] = [];
   for (const { name, open } of wrongPrograms) {

@@ -98,7 +98,7 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     },
   );
 
-  test.each(solutions)('$file passes 5,000 seeded schedules @full', { timeout: 300_000 }, async ({ source }) => {
+  test.each(solutions)('$file passes 5,000 seeded schedules @full', async ({ source }) => {
     expect(await judge(source, many)).toMatchObject({ schedules: many, violations: [] });
   });
 }

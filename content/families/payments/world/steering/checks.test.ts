@@ -11,7 +11,7 @@ describe.each(Object.entries(steers))('%s', (slug, steer) => {
   const own = slug === 'idempotent-payments' ? [{ file: 'the levels’ program', source: program }] : [];
   const programs = [...solutionsOf(slug), ...own].map((one, index) => ({ ...one, firstSeed: index * walks }));
 
-  test.each(programs)('no random game breaks $file', { timeout: 300_000 }, async ({ source, firstSeed }) => {
+  test.each(programs)('no random game breaks $file', async ({ source, firstSeed }) => {
     const play = playerOf(steer, source);
     for (let seed = firstSeed; seed < firstSeed + walks; seed++) {
       const { position, moves } = await walk(play, atTheStart, seed, 45);

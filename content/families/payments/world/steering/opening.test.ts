@@ -34,35 +34,31 @@ describe.each(Object.entries(steers))('%s', async (slug, steer) => {
   const all = await mutantsOf(slug);
   const few = all.filter(({ leads }) => leads).slice(1, 2);
 
-  test.each(byDepth(few, all))(
-    'a game can start at any step of the counterexamples of $file',
-    { timeout: 300_000 },
-    async (mutant) => {
-      const session = suite.open(inProcessProgram(mutant.source), { seed: 1, schedules: byDepth(400, 1_000) });
-      await inTime(session.exploring(Infinity));
-      const result = await inTime(session.concluding());
-      if (result.kind === 'crashed') throw new Error(result.error);
-      // Some of the others break only a static rule.
-      if (few.includes(mutant)) expect(result.violations).not.toEqual([]);
-      const play = playerOf(steer, mutant.source);
-      for (const { counterexample } of result.violations) {
-        const { events } = counterexample.trace;
-        for (let step = events.length - 1; step >= 0; step -= step > 100 ? 97 : 1) {
-          const { note, marks } = (await walk(play, at(counterexample, step), step, 2)).position;
-          const opening = marks.filter(({ move }) => move === 0);
-          const sofar = events.slice(0, step + 1);
-          expect(note).toBeUndefined();
-          expect(opening.length).toBeLessThan(200);
-          expect(opening.filter(({ sign }) => sign === 'charge')).toHaveLength(
-            sofar.filter(({ ledger }) => ledger?.moved).length,
-          );
-          expect(opening.filter(({ title }) => title.startsWith('to pay'))).toHaveLength(
-            sofar.filter(({ kind }) => kind === 'start').length,
-          );
-        }
+  test.each(byDepth(few, all))('a game can start at any step of the counterexamples of $file', async (mutant) => {
+    const session = suite.open(inProcessProgram(mutant.source), { seed: 1, schedules: byDepth(400, 1_000) });
+    await inTime(session.exploring(Infinity));
+    const result = await inTime(session.concluding());
+    if (result.kind === 'crashed') throw new Error(result.error);
+    // Some of the others break only a static rule.
+    if (few.includes(mutant)) expect(result.violations).not.toEqual([]);
+    const play = playerOf(steer, mutant.source);
+    for (const { counterexample } of result.violations) {
+      const { events } = counterexample.trace;
+      for (let step = events.length - 1; step >= 0; step -= step > 100 ? 97 : 1) {
+        const { note, marks } = (await walk(play, at(counterexample, step), step, 2)).position;
+        const opening = marks.filter(({ move }) => move === 0);
+        const sofar = events.slice(0, step + 1);
+        expect(note).toBeUndefined();
+        expect(opening.length).toBeLessThan(200);
+        expect(opening.filter(({ sign }) => sign === 'charge')).toHaveLength(
+          sofar.filter(({ ledger }) => ledger?.moved).length,
+        );
+        expect(opening.filter(({ title }) => title.startsWith('to pay'))).toHaveLength(
+          sofar.filter(({ kind }) => kind === 'start').length,
+        );
       }
-    },
-  );
+    }
+  });
 });
 
 async function recorded(source: string, parts: Partial<Schedule>) {

@@ -58,7 +58,7 @@ test.each([
   expect(offeredIn(position)).toEqual([]);
 });
 
-test.each(solutionsOf('raft-election'))('no random moves break $file', { timeout: 120_000 }, async ({ source }) => {
+test.each(solutionsOf('raft-election'))('no random moves break $file', async ({ source }) => {
   const play = playerOf(steer, source);
   let leaders = 0;
   for (let seed = 0; seed < byDepth(2, 100); seed++) {

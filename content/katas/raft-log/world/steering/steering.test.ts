@@ -77,7 +77,7 @@ const verbs = [
   ...Array<string>(8).fill('deliver'),
 ];
 
-test.each(rightPrograms)('no random moves harm $file', { timeout: 300_000 }, async ({ source }) => {
+test.each(rightPrograms)('no random moves harm $file', async ({ source }) => {
   const play = playerOf(steer, source);
   let electionsAfterCommits = 0;
   for (let seed = 0; seed < byDepth(3, 100); seed++) {
