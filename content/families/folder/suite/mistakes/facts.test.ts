@@ -48,6 +48,12 @@ const replies = (event: Event, call: string) => (event.replies ?? []).filter((on
 const diskBefore = ({ events }: Reading, { node, index }: Event) =>
   events.findLast((one) => one.node === node && one.index < index && 'saved' in one)?.saved;
 
+const roundOf = ({ body }: TraceMessage) => (body as { round?: unknown } | undefined)?.round;
+/** A retry names the same round, but may carry a value that its sender has learned since. */
+const isRetry = (first: TraceMessage, later: TraceMessage) =>
+  isCopy(first, later) ||
+  (first.type === later.type && roundOf(first) !== undefined && roundOf(first) === roundOf(later));
+
 /** Whether just `count` nodes had by then answered the question of this type that `begun` sent, or its retries. */
 function wasAnsweredBy(trace: Reading, begun: Event, until: Event, type: string, count: number, countsItself: boolean) {
   const questions = begun.sent.filter((one) => one.type === type);
@@ -58,7 +64,7 @@ function wasAnsweredBy(trace: Reading, begun: Event, until: Event, type: string,
       return (
         asked?.from === until.node &&
         trace.sentIn(asked).index >= begun.index &&
-        questions.some((one) => isCopy(one, asked))
+        questions.some((one) => isRetry(one, asked))
       );
     })
     .map(({ got }) => got!.from);
